@@ -2,6 +2,7 @@ package io.windlass.server.replay;
 
 import io.windlass.kernel.partition.LogReplay;
 import io.windlass.kernel.partition.Redecision;
+import io.windlass.kernel.rule.Moment;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
@@ -45,19 +46,27 @@ final class PartitionReplay implements Callable<PartitionReplay> {
     public PartitionReplay call() throws IOException {
         long begun = System.nanoTime();
         long processorBegun = processorNanos();
-        long read = 0;
         long first = replay.newest().sequence();
-        try (replay) {
-            while (replay.next(
-                    options.untilNanos(), (newest, digest) -> compare(newest.sequence(), digest))) {
-                onRead.accept(replay.index() - read);
-                read = replay.index();
-            }
+        long readerNanos;
+        try (ReadAhead blocks = new ReadAhead(replay.frames())) {
+            apply(blocks);
+            readerNanos = blocks.processorNanos();
         }
         events = replay.newest().sequence() - first;
         seconds = (System.nanoTime() - begun) / NANOS_PER_SECOND;
-        processorSeconds = (processorNanos() - processorBegun) / NANOS_PER_SECOND;
+        processorSeconds = (processorNanos() - processorBegun + readerNanos) / NANOS_PER_SECOND;
         return this;
+    }
+
+    private void apply(ReadAhead blocks) throws IOException {
+        long applied = 0;
+        for (var block = blocks.next(); block.isPresent(); block = blocks.next()) {
+            if (!replay.apply(block.get(), options.untilNanos(), this::compare)) {
+                return;
+            }
+            onRead.accept(block.get().index() - applied);
+            applied = block.get().index();
+        }
     }
 
     /** The rows as they are at the end. */
@@ -102,8 +111,8 @@ final class PartitionReplay implements Callable<PartitionReplay> {
                 wrong);
     }
 
-    private void compare(long sequence, long digest) {
-        Long expected = digests.get(sequence);
+    private void compare(Moment newest, long digest) {
+        Long expected = digests.get(newest.sequence());
         if (expected != null) {
             compared++;
             wrong += expected == digest ? 0 : 1;

@@ -19,11 +19,22 @@ final class Together {
         int processors = Runtime.getRuntime().availableProcessors();
         ExecutorService threads = Executors.newFixedThreadPool(processors);
         try {
+            List<Future<T>> started = new ArrayList<>();
+            tasks.forEach(task -> started.add(threads.submit(task)));
             List<T> results = new ArrayList<>();
-            for (Future<T> task : threads.invokeAll(tasks)) {
-                results.add(task.get());
+            for (Future<T> task : started) {
+                results.add(await(task));
             }
             return results;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    /** Waits for a task, and returns its result or throws its failure. */
+    static <T> T await(Future<T> task) throws IOException {
+        try {
+            return task.get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof IOException cause) {
                 throw cause;
@@ -32,8 +43,6 @@ final class Together {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
-        } finally {
-            threads.shutdownNow();
         }
     }
 }

@@ -61,7 +61,7 @@ class LogArchiveTest {
         assertEquals(1, LOG.plainSegments(disk).size());
         assertTrue(disk.content(LOG.archivePath(1)).bytes().length < SEGMENT_BYTES * 2 / 3);
         assertTrue(machine.transfer("t-0", "bank", "alice").replayed());
-        assertEquals(digest, replayed(new LogReplay(disk, LOG, features, false)));
+        assertEquals(digest, Replayed.digest(new LogReplay(disk, LOG, features, false)));
         MemoryTarget target = new MemoryTarget();
         new DirectoryCopy(disk, target, (partition, frames, of) -> {}).copy(List.of(LOG));
         assertEquals(digest, boot(target.disk()).partition().digest());
@@ -83,7 +83,7 @@ class LogArchiveTest {
         assertEquals(Map.of(last.sequence(), digest), SnapshotDigests.of(disk, LOG));
         LogReplay replay = new LogReplay(disk, LOG, features, false, last.timeNanos());
         assertEquals(last, replay.newest());
-        assertEquals(machine.partition().digest(), replayed(replay));
+        assertEquals(machine.partition().digest(), Replayed.digest(replay));
     }
 
     @Test
@@ -125,16 +125,6 @@ class LogArchiveTest {
             while (more) {
                 more = scan.step();
             }
-        }
-    }
-
-    private static long replayed(LogReplay replay) throws IOException {
-        try (replay) {
-            boolean more = true;
-            while (more) {
-                more = replay.next(Long.MAX_VALUE, (newest, digest) -> {});
-            }
-            return replay.digest();
         }
     }
 

@@ -84,14 +84,9 @@ class LogEndTest {
         // then
         assertEquals(machine.partition().digest(), restored.partition().digest());
         // when
-        try (LogReplay replay = new LogReplay(disk, LOG, features, false)) {
-            boolean more = true;
-            while (more) {
-                more = replay.next(Long.MAX_VALUE, (newest, digest) -> {});
-            }
-            // then
-            assertEquals(machine.partition().digest(), replay.digest());
-        }
+        long replayed = Replayed.digest(new LogReplay(disk, LOG, features, false));
+        // then
+        assertEquals(machine.partition().digest(), replayed);
     }
 
     @Test

@@ -3,21 +3,17 @@ package io.windlass.kernel.partition;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.CommitHint;
-import io.windlass.kernel.log.FrameGate;
-import io.windlass.kernel.log.LogFeed;
-import io.windlass.kernel.log.LogFrameHeader;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.kernel.ports.StartPoint;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.snapshot.Loaded;
 import io.windlass.kernel.snapshot.ReplayStart;
 import io.windlass.kernel.table.Tables;
-import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,20 +22,15 @@ import java.util.Optional;
  * snapshot if the log was trimmed. It only reads the disk, so a node may be running on it. Not
  * thread-safe.
  */
-public final class LogReplay implements Closeable {
-    private static final int BLOCK_BYTES = 4 << 20;
-
+public final class LogReplay {
     private final Tables tables;
     private final FeatureStates hosts;
     private final Replay replay;
     private final Redecision redecision;
-    private final LogFeed feed;
-    private final FrameGate gate;
+    private final CommittedFrames frames;
     private final long end;
     private final boolean decides;
-    private long index;
     private Moment newest;
-    private boolean isOver;
 
     /** Notified after each applied frame. */
     public interface Listener {
@@ -72,18 +63,13 @@ public final class LogReplay implements Closeable {
         EventCodec codec = new EventCodec(hosts.all());
         this.replay = new Replay(log.partition(), codec, tables);
         this.redecision = new Redecision(log.partition(), codec, tables);
-        this.feed = new LogFeed(disk, log, BLOCK_BYTES);
         this.end = CommitHint.look(disk, log.directory());
-        this.newest = new Moment(log.partition(), 0, 0);
         this.decides = decides;
-        ReplayStart.load(disk, log, tables, skippedNanos)
-                .ifPresent(
-                        loaded -> {
-                            long sequence = loaded.from().sequence();
-                            index = loaded.from().index();
-                            newest = new Moment(log.partition(), sequence, loaded.timeNanos());
-                        });
-        this.gate = new FrameGate(newest.sequence() + 1);
+        Optional<Loaded> loaded = ReplayStart.load(disk, log, tables, skippedNanos);
+        StartPoint from = loaded.map(Loaded::from).orElse(StartPoint.BEGINNING);
+        long timeNanos = loaded.map(Loaded::timeNanos).orElse(0L);
+        this.newest = new Moment(log.partition(), from.sequence(), timeNanos);
+        this.frames = new CommittedFrames(disk, log, from, end);
         if (!decides) {
             tables.ageing().keepNone();
         }
@@ -92,11 +78,6 @@ public final class LogReplay implements Closeable {
     /** The index of the newest entry that had committed when the replay was made. */
     public long end() {
         return end;
-    }
-
-    /** The index of the newest entry that was read. */
-    public long index() {
-        return index;
     }
 
     /** The newest event that was applied. */
@@ -114,46 +95,32 @@ public final class LogReplay implements Closeable {
         return redecision;
     }
 
-    /**
-     * Applies some more frames.
-     *
-     * @param untilNanos no event that happened later is applied
-     * @return false when nothing is left to be applied
-     */
-    public boolean next(long untilNanos, Listener listener) throws IOException {
-        if (isOver || index >= end) {
-            return false;
-        }
-        LogFeed.Frames frames = feed.behind(index, end);
-        ByteBuffer bytes = ByteBuffer.wrap(frames.bytes()).order(ByteOrder.LITTLE_ENDIAN);
-        for (int at = 0; at < bytes.limit() && !isOver; ) {
-            LogFrameHeader header = LogFrameHeader.read(bytes, at).orElseThrow();
-            if (gate.admits(header)) {
-                isOver = header.timeNanos() > untilNanos;
-                if (!isOver) {
-                    apply(header, bytes, at);
-                    listener.reached(newest, tables.digest());
-                }
-            }
-            at += header.length();
-            index = header.index();
-        }
-        return true;
+    /** The frames to pass to {@link #apply}. The caller closes them. */
+    public CommittedFrames frames() {
+        return frames;
     }
 
-    private void apply(LogFrameHeader header, ByteBuffer bytes, int at) {
-        byte[] payload = new byte[header.length() - LogFrameHeader.BYTES];
-        bytes.get(at + LogFrameHeader.BYTES, payload);
-        Consensus.Proposal events =
-                new Consensus.Proposal(
-                        header.firstSequence(), header.timeNanos(), header.count(), payload);
-        if (decides) {
-            redecision.frame(events);
-        } else {
-            replay.frame(events);
+    /**
+     * Applies the next block of {@link #frames}.
+     *
+     * @param untilNanos no event that happened later is applied
+     * @return false if such an event has ended the replay
+     */
+    public boolean apply(CommittedFrames.Block block, long untilNanos, Listener listener) {
+        for (Consensus.Proposal events : block.frames()) {
+            if (events.timeNanos() > untilNanos) {
+                return false;
+            }
+            if (decides) {
+                redecision.frame(events);
+            } else {
+                replay.frame(events);
+            }
+            long last = events.firstSequence() + events.count() - 1;
+            newest = new Moment(newest.partition(), last, events.timeNanos());
+            listener.reached(newest, tables.digest());
         }
-        long last = header.firstSequence() + header.count() - 1;
-        newest = new Moment(newest.partition(), last, header.timeNanos());
+        return true;
     }
 
     /** Answers {@code question} from the rows; empty if it needs more than the rows. */
@@ -162,10 +129,5 @@ public final class LogReplay implements Closeable {
         return finding instanceof Finding.Found<S> found
                 ? Optional.of(found.answer())
                 : Optional.empty();
-    }
-
-    @Override
-    public void close() throws IOException {
-        feed.close();
     }
 }
