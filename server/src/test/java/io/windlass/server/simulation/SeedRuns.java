@@ -8,6 +8,7 @@ import java.util.function.LongFunction;
 /** Runs many seeds of a simulation, one on each processor, and prints each failure at once. */
 public final class SeedRuns {
     private static final long SECOND_RUN_EVERY = 50;
+    private static final long LOGGED_EVERY = 5_000;
     private static final double NANOS_PER_HOUR = 3_600e9;
 
     private final LongFunction<Result> simulation;
@@ -101,6 +102,8 @@ public final class SeedRuns {
     private void progress(long count) {
         if (terminal && count % 10 == 0) {
             System.err.printf("\r%d of %d seeds, %d failed", count, seeds, failed.get());
+        } else if (count % LOGGED_EVERY == 0) {
+            System.err.printf("%d of %d seeds, %d failed%n", count, seeds, failed.get());
         }
     }
 }

@@ -9,15 +9,16 @@ import io.windlass.server.simulation.Lending;
 import java.util.List;
 
 /**
- * Gives all nodes the same feature instances, which are used to compare the shared tables of
- * partitions on any node.
+ * Gives all nodes the same wallet instance, which is used to compare the shared tables of
+ * partitions on any node. The other features are left out: no client of a cluster calls them, and
+ * each frame would walk their empty tables.
  *
  * @param lending supplies everything else
  * @param features the shared instances
  */
 record SameFeatures(Lending lending, List<Feature<?>> features) implements Lending {
     SameFeatures(Lending lending) {
-        this(lending, lending.features());
+        this(lending, lending.features().subList(0, 1));
     }
 
     @Override

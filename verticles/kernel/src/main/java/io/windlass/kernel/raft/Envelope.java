@@ -2,7 +2,6 @@ package io.windlass.kernel.raft;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -54,7 +53,12 @@ record Envelope(Kind kind, String sender, String receiver) {
         }
 
         private static Optional<Kind> of(int code) {
-            return Arrays.stream(values()).filter(kind -> kind.code == code).findFirst();
+            for (Kind kind : values()) {
+                if (kind.code == code) {
+                    return Optional.of(kind);
+                }
+            }
+            return Optional.empty();
         }
     }
 
