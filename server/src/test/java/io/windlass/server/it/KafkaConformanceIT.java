@@ -98,6 +98,38 @@ class KafkaConformanceIT {
     }
 
     @Test
+    void aBacklogInOnePartitionDoesNotWaitForAnEmptyOne() throws Exception {
+        // given five batches of three messages in one of two partitions
+        create("uneven", 1, 2);
+        String three = String.join(",", Collections.nCopies(3, "{\"partition\":0}"));
+        for (int batch = 0; batch < 5; batch++) {
+            node.client()
+                    .post("/v1/topics/uneven0/messages", "{\"messages\":[" + three + "]}")
+                    .expect(200);
+        }
+        // when a consumer, which still holds a batch of that partition, asks only for the other
+        Map<String, Object> settings =
+                Map.of(
+                        "bootstrap.servers", servers,
+                        "fetch.max.wait.ms", 29_000,
+                        "max.partition.fetch.bytes", 1,
+                        "max.poll.records", 1);
+        var texts = new StringDeserializer();
+        var consumer = new KafkaConsumer<>(settings, texts, texts);
+        try {
+            consumer.assign(
+                    List.of(new TopicPartition("uneven0", 0), new TopicPartition("uneven0", 1)));
+            consumer.assignment().forEach(lane -> consumer.seek(lane, 0));
+            // then
+            for (int offset = 0; offset < 15; offset++) {
+                assertEquals(1, consumer.poll(Duration.ofSeconds(20)).count(), "offset " + offset);
+            }
+        } finally {
+            consumer.close(Duration.ZERO);
+        }
+    }
+
+    @Test
     void largeBatchesWithoutAcknowledgementArriveAfterTheProducerHasClosed() throws Exception {
         create("large", 1, 1);
         send("0", Collections.nCopies(20, new ProducerRecord<>("large0", "x".repeat(1_048_000))));

@@ -111,15 +111,23 @@ final class MessageApis<S> {
             }
         }
         long waitMillis = Math.max(0, Math.min(asked.maxWaitMs(), WAIT_MILLIS_MAX));
+        FetchWait wait = call.session().fetchWait();
         Broker.FetchLimits limits =
                 new Broker.FetchLimits(
                         asked.minBytes(),
                         Math.min(asked.maxBytes(), BYTES_MAX),
-                        waitMillis * NANOS_PER_MILLI);
+                        wait.nanos(waitMillis * NANOS_PER_MILLI, System.nanoTime()));
         Told<Broker.Found> found = new Told<>();
         desk.run(
                 desk.broker().fetch(call.tenant(), wanted, limits, found),
-                reply -> call.ifAccepted(reply, () -> call.answer(fetched(asked, found.all()))));
+                reply -> call.ifAccepted(reply, () -> answerFetch(call, found.all())));
+    }
+
+    private static void answerFetch(WireCall call, List<Broker.Found> found) {
+        if (found.stream().anyMatch(Broker.Found::hasMore)) {
+            call.session().fetchWait().sawBacklog(System.nanoTime());
+        }
+        call.answer(fetched(call.data(FetchRequestData.class), found));
     }
 
     private static FetchResponseData fetched(FetchRequestData asked, List<Broker.Found> found) {

@@ -9,6 +9,7 @@ final class WireSession {
     private final Callers callers;
     private final String host;
     private final int port;
+    private final FetchWait fetchWait = new FetchWait();
     private Caller caller;
 
     WireSession(Callers callers, String host, int port) {
@@ -25,6 +26,10 @@ final class WireSession {
 
     int port() {
         return port;
+    }
+
+    FetchWait fetchWait() {
+        return fetchWait;
     }
 
     /** The caller whose key was shown, or a caller without one. */

@@ -30,7 +30,6 @@ final class FetchBatches implements Question<Topics> {
     private final Deque<Broker.Found> found = new ArrayDeque<>();
     private final List<Copy> copies = new ArrayList<>();
     private int bytes;
-    private boolean isFull;
     private boolean isWaiting;
 
     /** A batch of the log, and its part of the answer. */
@@ -80,7 +79,6 @@ final class FetchBatches implements Question<Topics> {
         found.clear();
         copies.clear();
         bytes = 0;
-        isFull = false;
         List<Lane.Id> lanes = new ArrayList<>();
         for (Broker.Wanted one : wanted) {
             Optional<Lane> lane = committed.lane(tenant, one.lane());
@@ -93,8 +91,8 @@ final class FetchBatches implements Question<Topics> {
         isWaiting =
                 limits.waitNanos() > 0
                         && bytes < limits.bytesMin()
-                        && !isFull
-                        && found.stream().allMatch(one -> one.trouble().isEmpty());
+                        && found.stream()
+                                .allMatch(one -> one.trouble().isEmpty() && !one.hasMore());
         if (isWaiting) {
             return new Finding.Awaited<>(
                     committed.arrivals.in(lanes), limits.waitNanos(), Logs.DONE);
@@ -118,6 +116,7 @@ final class FetchBatches implements Question<Topics> {
         }
         List<Place> places = new ArrayList<>();
         int before = bytes;
+        boolean[] hasMore = new boolean[1];
         committed.walk(
                 lane,
                 one.offset(),
@@ -128,7 +127,7 @@ final class FetchBatches implements Question<Topics> {
                                     && after - before <= one.bytesMax()
                                     && copies.size() + places.size() < BATCHES_MAX;
                     if (!fits && bytes > 0) {
-                        isFull = true;
+                        hasMore[0] = true;
                         return false;
                     }
                     bytes = after;
@@ -140,11 +139,12 @@ final class FetchBatches implements Question<Topics> {
             copies.add(new Copy(place, batches.slice(at, place.bytes())));
             at += place.bytes();
         }
-        return new Broker.Found(one, Optional.empty(), lane.start(), lane.end(), batches);
+        return new Broker.Found(
+                one, Optional.empty(), lane.start(), lane.end(), batches, hasMore[0]);
     }
 
     private static Broker.Found refused(Broker.Wanted one, QueueRejection why) {
-        return new Broker.Found(one, Optional.of(why.code()), -1, -1, Broker.NOTHING);
+        return new Broker.Found(one, Optional.of(why.code()), -1, -1, Broker.NOTHING, false);
     }
 
     private void copy(LoggedEvents<Topics> log) {

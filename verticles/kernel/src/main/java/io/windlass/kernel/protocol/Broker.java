@@ -52,9 +52,15 @@ public interface Broker<S> extends ReaderGroups<S> {
      * @param start the oldest offset that is kept
      * @param end the offset that the next message gets
      * @param batches record batches as they were produced, with their offsets
+     * @param hasMore whether further batches did not fit into the answer
      */
     record Found(
-            Wanted wanted, Optional<String> trouble, long start, long end, ByteBuffer batches) {}
+            Wanted wanted,
+            Optional<String> trouble,
+            long start,
+            long end,
+            ByteBuffer batches,
+            boolean hasMore) {}
 
     /**
      * The offset for a time in milliseconds since 1970, or for {@link #LATEST} or {@link
