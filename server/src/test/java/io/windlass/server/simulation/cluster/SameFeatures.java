@@ -9,7 +9,7 @@ import io.windlass.server.simulation.Lending;
 import java.util.List;
 
 /**
- * Gives all nodes the same wallet instance, which is used to compare the shared tables of
+ * Gives all nodes the same wallet instance, through which nodes compare the shared tables of
  * partitions on any node. The other features are left out: no client of a cluster calls them, and
  * each frame would walk their empty tables.
  *

@@ -20,7 +20,7 @@ final class FetchWait {
         backlogNanos = OptionalLong.of(nowNanos);
     }
 
-    /** How long a fetch waits whose client allows {@code allowedNanos}. */
+    /** Returns the wait of a fetch, which is at most {@code allowedNanos}. */
     long nanos(long allowedNanos, long nowNanos) {
         if (backlogNanos.isEmpty()) {
             return allowedNanos;
