@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Authenticates callers by API key or page token. Shared by all servers of a node. Any thread. */
 public final class Callers {
@@ -100,8 +101,13 @@ public final class Callers {
                 .map(token -> of(entry.orElseThrow().caller, token));
     }
 
+    /** The holder of a key can sign any claims, so a token keeps only the scopes of its key. */
     private static Caller of(Caller owner, PageToken token) {
-        return new Caller(owner.tenant(), token.scopes(), owner.quota(), token.reach());
+        Set<Endpoint.Scope> scopes =
+                token.scopes().stream()
+                        .filter(owner.scopes()::contains)
+                        .collect(Collectors.toUnmodifiableSet());
+        return new Caller(owner.tenant(), scopes, owner.quota(), token.reach());
     }
 
     /** Authenticates a key given without the {@code Bearer} prefix; empty if it is invalid. */

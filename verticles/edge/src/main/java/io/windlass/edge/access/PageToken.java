@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
  */
 record PageToken(String keyId, long expiresAt, Set<Endpoint.Scope> scopes, AllowedPaths reach) {
     private static final String PREFIX = "page.";
+    private static final Pattern CLAIMS = Pattern.compile("[0-9]{1,18} [a-z+]+ .*");
 
     String text(KeyHash key) {
         String words = scopes.stream().map(Endpoint.Scope::word).collect(Collectors.joining("+"));
@@ -41,7 +43,8 @@ record PageToken(String keyId, long expiresAt, Set<Endpoint.Scope> scopes, Allow
     }
 
     /**
-     * Verifies and parses a token accepted by {@link #keyId}; empty if {@code key} did not sign it.
+     * Verifies and parses a token accepted by {@link #keyId}; empty if {@code key} did not sign it
+     * or its claims are malformed.
      */
     static Optional<PageToken> read(String text, KeyHash key) {
         int end = text.lastIndexOf('.');
@@ -50,6 +53,9 @@ record PageToken(String keyId, long expiresAt, Set<Endpoint.Scope> scopes, Allow
         }
         String[] parts = text.split("\\.", -1);
         String claims = new String(decode(parts[2]), StandardCharsets.UTF_8);
+        if (!CLAIMS.matcher(claims).matches()) {
+            return Optional.empty();
+        }
         List<String> words = List.of(claims.split(" ", -1));
         Set<Endpoint.Scope> scopes =
                 Arrays.stream(Endpoint.Scope.values())
