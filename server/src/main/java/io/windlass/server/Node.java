@@ -126,7 +126,6 @@ final class Node {
      */
     Future<Integer> start() {
         Upgrade upgrade = new Upgrade(peers, service);
-        upgrade.startWhenNeeded();
         NodeInfo info = new NodeInfo(plan, service, partitions, data, upgrade, registry);
         return measureLoops()
                 .compose(done -> data.begin())
@@ -138,23 +137,11 @@ final class Node {
                                         .compose(done -> partitions.deploy())
                                         .compose(done -> data.complete())
                                         .compose(done -> alignShared())
-                                        .compose(done -> upgrade.startAlone(plan.money()))
+                                        .compose(done -> upgrade.atStart(plan, partitions, vertx))
                                         .onSuccess(done -> service.open())
-                                        .onSuccess(done -> raise(upgrade))
                                         .compose(done -> partitions.deployOthers())
                                         .onSuccess(done -> metrics.start(port))
                                         .map(done -> port));
-    }
-
-    /**
-     * Raises the format if the cluster is new, or the wallet's Kafka export needs it for positions.
-     */
-    private void raise(Upgrade upgrade) {
-        if (plan.ledger().isPresent()) {
-            upgrade.startSoon(vertx);
-        } else if (partitions.isNew()) {
-            upgrade.startNew(plan.money(), vertx);
-        }
     }
 
     private NodeMetrics metrics(WayOut out) {

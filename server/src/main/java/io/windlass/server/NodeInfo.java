@@ -60,6 +60,7 @@ final class NodeInfo implements NodeStatus {
             out.text("version", version());
             out.text("node_id", nodeId);
             out.number("binary_port", binaryPort);
+            out.number("format", service.format().inUse());
             data.write(out);
             out.list("groups", groups);
             out.list("partitions", standings);

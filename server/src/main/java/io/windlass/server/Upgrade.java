@@ -11,7 +11,6 @@ import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.format.FormatFeature;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Raises the event format to the newest that all nodes can read.
@@ -22,69 +21,66 @@ import java.util.concurrent.atomic.AtomicBoolean;
 record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
     private static final long PAUSE_MILLIS = 100;
 
-    /**
-     * Upgrades a standalone node at startup, since no other version has to read its events. Always
-     * completes successfully.
-     *
-     * @param group needs the newer format only if it has several partitions
-     */
-    Future<Void> startAlone(PartitionGroup group) {
-        if (peers.isPresent() || group.partitions() == 1) {
-            return Future.succeededFuture();
-        }
-        Promise<Void> raised = Promise.promise();
-        service.raise(FormatFeature.NEWEST, isDone -> raised.complete());
-        return raised.future();
-    }
+    /** The format of transfers between partitions, and of the wallet's Kafka export. */
+    private static final int WALLET_FORMAT = 2;
+
+    /** The events that a partition of money logs by itself when it is created. */
+    private static final long GENESIS_EVENTS = 1;
 
     /**
-     * Upgrades a new cluster, whose data no older version has read.
-     *
-     * @param group as for {@link #startAlone}
+     * Raises the format where no operator has to agree: to the newest for new data, and otherwise
+     * as far as the wallet needs on a standalone node or for its Kafka export. Completes after the
+     * first attempt, and retries in the background until all nodes have reported their formats.
      */
-    void startNew(PartitionGroup group, Vertx vertx) {
-        if (peers.isPresent() && group.partitions() > 1) {
-            startSoon(vertx);
+    Future<Void> atStart(NodePlan plan, NodePartitions partitions, Vertx vertx) {
+        boolean isSplit = peers.isEmpty() && plan.money().partitions() > 1;
+        if ((peers.isPresent() || isSplit) && isNew(partitions)) {
+            return retry(FormatFeature.NEWEST, vertx);
         }
+        return isSplit || plan.ledger().isPresent()
+                ? retry(WALLET_FORMAT, vertx)
+                : Future.succeededFuture();
     }
 
-    /** Upgrades, retrying until all nodes have reported their formats and the change succeeds. */
-    void startSoon(Vertx vertx) {
-        start().onSuccess(
+    /** A node with a replaced disk is new as well, but has copied the history of the others. */
+    private static boolean isNew(NodePartitions partitions) {
+        return partitions.isNew()
+                && partitions.standings().stream()
+                        .allMatch(replica -> replica.sequence() <= GENESIS_EVENTS);
+    }
+
+    private Future<Void> retry(int formatMax, Vertx vertx) {
+        return raise(formatMax)
+                .onSuccess(
                         answer -> {
                             if (answer instanceof Unavailable) {
-                                vertx.setTimer(PAUSE_MILLIS, timer -> startSoon(vertx));
+                                vertx.setTimer(PAUSE_MILLIS, timer -> retry(formatMax, vertx));
                             }
-                        });
-    }
-
-    /**
-     * Upgrades on demand, as when hotels or payments order transfers. Using those features already
-     * rules out a return to the version before them.
-     */
-    void startWhenNeeded() {
-        AtomicBoolean isRunning = new AtomicBoolean();
-        service.desks()
-                .whenTooOld(
-                        () -> {
-                            if (isRunning.compareAndSet(false, true)) {
-                                start().onComplete(done -> isRunning.set(false));
-                            }
-                        });
+                        })
+                .mapEmpty();
     }
 
     /**
      * Upgrades now; completes with the format, or the reason why it is not yet in use everywhere.
      */
     Future<Answer> start() {
-        if (!service.isOpen()) {
-            return Future.succeededFuture(new Unavailable(Reason.STARTING, "the node is starting"));
-        }
+        return service.isOpen()
+                ? raise(FormatFeature.NEWEST)
+                : Future.succeededFuture(new Unavailable(Reason.STARTING, "the node is starting"));
+    }
+
+    private Future<Answer> raise(int formatMax) {
         Map<String, Integer> others = peers.map(PeerNetwork::formats).orElse(Map.of());
-        int format = peers.map(PeerNetwork::readableFormat).orElse(FormatFeature.NEWEST);
+        int format = others.values().stream().reduce(formatMax, Math::min);
         if (format == 0) {
             return Future.succeededFuture(
                     new Unavailable(Reason.STARTING, "not all nodes have answered: " + others));
+        }
+        int inUse = service.format().inUse();
+        if (others.values().stream().anyMatch(readable -> readable < inUse)) {
+            String detail =
+                    "the cluster writes format " + inUse + ", upgrade the nodes that read less: ";
+            return Future.succeededFuture(new Unavailable(Reason.STARTING, detail + others));
         }
         Promise<Answer> raised = Promise.promise();
         service.raise(

@@ -45,7 +45,7 @@ record Readings(String group) implements Feature<Records<Readings.Gauge, Reading
 
     private sealed interface ReadingsEvent extends RecordEvent<Records<Gauge, Reading>> {}
 
-    @Message(0x7D01)
+    @Message(value = 0x7D01, format = 1)
     private record Take(Reading reading) implements ReadingsCommand {
         @Override
         public Outcome<Records<Gauge, Reading>> decide(
@@ -54,7 +54,7 @@ record Readings(String group) implements Feature<Records<Readings.Gauge, Reading
         }
     }
 
-    @Message(0x7D81)
+    @Message(value = 0x7D81, format = 1)
     private record Taken(Take cause) implements ReadingsEvent {
         @Override
         public void evolve(Records<Gauge, Reading> state, Moment moment) {

@@ -306,6 +306,16 @@ public final class PartitionWatch implements PartitionObserver {
     }
 
     @Override
+    public void formatInUse(int format) {
+        service.format().reached(format);
+    }
+
+    @Override
+    public int clusterFormat() {
+        return service.format().inUse();
+    }
+
+    @Override
     public void counted(int type, int count) {
         meters.counted(type, count);
     }

@@ -2,6 +2,7 @@ package io.windlass.edge.routing;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.edge.cluster.PeerCalls;
+import io.windlass.kernel.format.FormatFeature;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,12 @@ final class JoinedPeers {
     private final AtomicInteger calls = new AtomicInteger();
     private final AtomicInteger lost = new AtomicInteger();
 
+    /** The format that the oldest node reports. */
+    volatile int readableFormat = FormatFeature.NEWEST;
+
+    /** Whether nodes answer forwarded commands as one that does not know them. */
+    volatile boolean areCommandsUnknown;
+
     /** A node is there. */
     void join(String name, JoinedNode node) {
         nodes.put(name, node);
@@ -38,11 +45,20 @@ final class JoinedPeers {
             }
 
             @Override
+            public int readableFormat() {
+                return readableFormat;
+            }
+
+            @Override
             public void call(
                     String node, List<byte[]> request, Consumer<Optional<byte[]>> onAnswer) {
                 calls.incrementAndGet();
                 if (cut.contains(node)) {
                     onAnswer.accept(Optional.empty());
+                    return;
+                }
+                if (areCommandsUnknown) {
+                    onAnswer.accept(Optional.of(new byte[0]));
                     return;
                 }
                 synchronized (open) {

@@ -142,12 +142,12 @@ final class Letters implements Feature<String> {
     @Override
     public List<MessageType<Command<String>>> commands() {
         return List.of(
-                new MessageType<>(1, 1, "Letter", source -> new Letter(source.u32(), Bug.NONE)));
+                new MessageType<>(1, 1, 1, "Letter", source -> new Letter(source.u32(), Bug.NONE)));
     }
 
     @Override
     public List<MessageType<Event<String>>> events() {
-        return List.of(new MessageType<>(2, 1, "Sent", Sent::read));
+        return List.of(new MessageType<>(2, 1, 1, "Sent", Sent::read));
     }
 
     @Override

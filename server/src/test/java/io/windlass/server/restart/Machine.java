@@ -47,6 +47,7 @@ public final class Machine implements PartitionObserver {
     private long mostMemory;
     private boolean ready;
     private boolean failed;
+    private int clusterFormat;
 
     /** Creates a machine without starting it. */
     public Machine(Disk disk, Limits.State state) {
@@ -299,6 +300,16 @@ public final class Machine implements PartitionObserver {
         if (table.getClass().getPackage().equals(features.get(0).getClass().getPackage())) {
             shared = table;
         }
+    }
+
+    @Override
+    public void formatInUse(int format) {
+        clusterFormat = Math.max(clusterFormat, format);
+    }
+
+    @Override
+    public int clusterFormat() {
+        return clusterFormat;
     }
 
     @Override

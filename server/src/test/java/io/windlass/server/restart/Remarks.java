@@ -78,7 +78,7 @@ final class Remarks implements Feature<String> {
 
     @Override
     public List<MessageType<Command<String>>> commands() {
-        return List.of(new MessageType<>(1, 1, "Remark", source -> new Remark()));
+        return List.of(new MessageType<>(1, 1, 1, "Remark", source -> new Remark()));
     }
 
     @Override

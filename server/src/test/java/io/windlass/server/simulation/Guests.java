@@ -130,13 +130,13 @@ final class Guests implements Feature<GuestBook> {
 
     @Override
     public List<MessageType<Command<GuestBook>>> commands() {
-        return List.of(new MessageType<>(STIR, 1, "Stir", source -> new Stir(source.u64())));
+        return List.of(new MessageType<>(STIR, 1, 1, "Stir", source -> new Stir(source.u64())));
     }
 
     @Override
     public List<MessageType<Event<GuestBook>>> events() {
         return List.of(
-                new MessageType<>(STIRRED, 1, "Stirred", source -> new Stirred(source.u64())));
+                new MessageType<>(STIRRED, 1, 1, "Stirred", source -> new Stirred(source.u64())));
     }
 
     @Override

@@ -186,7 +186,7 @@ final class Entries {
             String detail = result.members().text("detail").orElseGet(result::words);
             String title = result.members().text("title").orElse(detail);
             int status = result.status() == CallResult.NONE ? 503 : result.status();
-            throw AlertingException.of(status, title);
+            throw AlertingException.of(status, status == 503 ? detail : title);
         } catch (TimeoutException | ExecutionException trouble) {
             throw AlertingException.unavailable("the node does not answer: ask again");
         } catch (InterruptedException stopping) {

@@ -45,6 +45,12 @@ public interface PeerCalls {
         return FormatFeature.NEWEST;
     }
 
+    /** Whether all nodes have reported their formats, and one cannot read {@code format}. */
+    default boolean lacks(int format) {
+        int readable = readableFormat();
+        return readable > 0 && readable < format;
+    }
+
     /**
      * Sends a request to {@code node}.
      *

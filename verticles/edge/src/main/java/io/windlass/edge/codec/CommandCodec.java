@@ -44,6 +44,11 @@ public final class CommandCodec<S> {
         sink.u32At(start, sink.length() - start - Integer.BYTES);
     }
 
+    /** The format that introduced the version in which {@code command} is written. */
+    public int format(Command<S> command) {
+        return known.get(key(command.type(), newest.get(command.type()))).format();
+    }
+
     /** Reads the next command; empty if this build does not know its kind. */
     public Optional<Command<S>> read(Source source) {
         int type = source.u16();

@@ -10,6 +10,7 @@ import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.format.FormatFeature;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
@@ -48,7 +49,11 @@ record AlertCall(Function<AlertRequest, AlertResponse> call, boolean isForeign)
         String detail = refused.getMessage();
         return switch (refused.status()) {
             case NOT_FOUND -> Problem.of(ProblemKind.NOT_FOUND, detail);
-            case UNAVAILABLE -> Problem.of(new Unavailable(Unavailable.Reason.OVERLOADED, detail));
+            case UNAVAILABLE ->
+                    Problem.of(
+                            detail.equals(FormatFeature.TOO_NEW.detail())
+                                    ? FormatFeature.TOO_NEW
+                                    : new Unavailable(Unavailable.Reason.OVERLOADED, detail));
             default -> Problem.of(new Malformed(FieldType.INVALID_FIELD, "", detail));
         };
     }

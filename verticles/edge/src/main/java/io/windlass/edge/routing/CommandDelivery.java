@@ -11,6 +11,7 @@ import io.windlass.edge.hosting.PartitionVerticle;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
+import io.windlass.kernel.format.FormatFeature;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -211,6 +212,8 @@ final class CommandDelivery {
                     new Unavailable(
                             Reason.OUTCOME_UNKNOWN,
                             "the outcome is not known yet: retry with the same id"));
+        } else if (answer.get().length == 0 && peers.lacks(commands.format())) {
+            commands.answer(FormatFeature.TOO_NEW);
         } else if (answer.get().length == 0) {
             commands.answer(NodeReplies.NOT_HERE);
             askForLeader(node);

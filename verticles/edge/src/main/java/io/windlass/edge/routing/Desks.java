@@ -35,14 +35,6 @@ public final class Desks implements DeskFinder {
         routes = Optional.of(new SignalRoutes(network, features, groups::of));
     }
 
-    /**
-     * Sets the action that raises the event format if all nodes support it. It runs repeatedly
-     * while a feature is waiting for a newer format.
-     */
-    public void whenTooOld(Runnable upgrade) {
-        groups.whenTooOld(upgrade);
-    }
-
     /** This node's partitions, across all existing groups. */
     public List<PartitionVerticle> partitions() {
         return groups.all();

@@ -26,7 +26,6 @@ final class HostedGroups {
     private final List<Early> waiting = new ArrayList<>();
     private volatile Map<String, HostedGroup> groups = Map.of();
     private volatile Consumer<String> founder = group -> {};
-    private volatile Runnable upgrade = () -> {};
 
     /** A request waiting for its group; one of its two actions runs on the caller's loop. */
     private record Early(String group, Mailbox<Runnable> home, Runnable again, Runnable refusal) {}
@@ -38,16 +37,6 @@ final class HostedGroups {
     /** Sets the callback that creates a missing group by name; it must ignore repeated calls. */
     void whenMissing(Consumer<String> newFounder) {
         founder = newFounder;
-    }
-
-    /** Sets the action that raises the event format if all nodes support it. */
-    void whenTooOld(Runnable newUpgrade) {
-        upgrade = newUpgrade;
-    }
-
-    /** Requests an upgrade, because a message between features needs a newer format. */
-    void tooOld() {
-        upgrade.run();
     }
 
     synchronized void host(String group, List<PartitionVerticle> partitions) {

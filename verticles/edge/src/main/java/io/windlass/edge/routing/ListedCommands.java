@@ -90,6 +90,12 @@ final class ListedCommands<S> implements OpenCommands {
     }
 
     @Override
+    public int format() {
+        CommandCodec<S> codec = codecs.commands(feature);
+        return Arrays.stream(open).map(index -> codec.format(commands.get(index))).max().orElse(0);
+    }
+
+    @Override
     public void take(byte[] answer) {
         Source source = new Source(answer);
         for (int index : open) {

@@ -8,7 +8,6 @@ import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.Courier;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.rule.Command;
@@ -68,9 +67,6 @@ record Messengers(HostedGroups groups, Supplier<Forwarding> forwarding) implemen
 
     private int taken(List<Reply> replies) {
         int count = 0;
-        if (replies.get(0).answer().equals(FormatFeature.TOO_NEW)) {
-            groups.tooOld();
-        }
         while (count < replies.size() && !(replies.get(count).answer() instanceof Unavailable)) {
             count++;
         }

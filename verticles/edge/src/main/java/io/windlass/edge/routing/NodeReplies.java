@@ -3,6 +3,7 @@ package io.windlass.edge.routing;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.partition.Replies;
 import io.windlass.kernel.partition.Reply;
 import java.util.Collections;
@@ -48,9 +49,14 @@ final class NodeReplies {
         return Replies.unavailable(Reason.STARTING, "the node is starting");
     }
 
-    /** Returns {@code count} replies that report a starting node. */
-    static List<Reply> starting(int count) {
-        return Collections.nCopies(count, starting());
+    /** Some node cannot read what the request would write. */
+    static Reply tooNew() {
+        return Reply.of(FormatFeature.TOO_NEW);
+    }
+
+    /** The same reply for each request of a batch. */
+    static List<Reply> repeated(int count, Reply reply) {
+        return Collections.nCopies(count, reply);
     }
 
     static Reply behind() {

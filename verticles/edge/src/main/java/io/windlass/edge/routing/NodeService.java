@@ -28,7 +28,6 @@ public final class NodeService implements Service, RunService {
     private final ReplyMailboxes callers = new ReplyMailboxes();
     private volatile Forwarding forwarding = Forwarding.none(callers);
     private final HostedGroups groups;
-    private final FirstUse firstUse = new FirstUse();
     private final Questions questions;
     private final Messengers messengers;
     private final Desks desks;
@@ -104,8 +103,13 @@ public final class NodeService implements Service, RunService {
         SharedChanges.align(feature, groups.of(feature), forwarding, done);
     }
 
+    /** The format that the cluster writes; the newest on a standalone node. */
+    public ClusterFormat format() {
+        return forwarding.format();
+    }
+
     /**
-     * Raises all partitions to an event {@code format} that every node can read.
+     * Raises all partitions to an event format that every node can read.
      *
      * @param done called on the caller's loop, with false if a partition could not be changed now
      */
@@ -140,10 +144,7 @@ public final class NodeService implements Service, RunService {
             onReply.accept(NodeReplies.starting());
             return;
         }
-        if (isFounding(
-                feature,
-                () -> call(feature, verb, request, onReply),
-                () -> onReply.accept(NodeReplies.starting()))) {
+        if (isFounding(feature, () -> call(feature, verb, request, onReply), onReply)) {
             return;
         }
         ReplyWay<Reply> way =
@@ -260,7 +261,7 @@ public final class NodeService implements Service, RunService {
             Freshness freshness,
             Consumer<Reply> onReply) {
         Runnable again = () -> gather(feature, gathering, freshness, onReply);
-        if (!isEarly(feature, again, 1, replies -> onReply.accept(replies.get(0)))) {
+        if (!isEarly(feature, again, onReply)) {
             ReplyWay<Reply> way = callers.home(onReply);
             way.attempt(() -> questions.ask(feature, Read.good(gathering), freshness, way));
         }
@@ -276,20 +277,21 @@ public final class NodeService implements Service, RunService {
     @Override
     public <S> void run(Feature<S> feature, Plan<S> plan, Consumer<Reply> onReply) {
         Runnable again = () -> run(feature, plan, onReply);
-        if (!isEarly(feature, again, 1, replies -> onReply.accept(replies.get(0)))) {
+        if (!isEarly(feature, again, onReply)) {
             new PlanRun<>(feature, questions, forwarding, callers.home(onReply)).start(plan);
         }
     }
 
     private boolean isEarly(
             Feature<?> feature, Runnable again, int count, Consumer<List<Reply>> onReplies) {
-        return isEarly(feature, again, () -> onReplies.accept(NodeReplies.starting(count)));
+        return isEarly(
+                feature, again, reply -> onReplies.accept(NodeReplies.repeated(count, reply)));
     }
 
     /** Defers or refuses a request, and returns true, if the node or its group is not ready. */
-    private boolean isEarly(Feature<?> feature, Runnable again, Runnable refusal) {
+    private boolean isEarly(Feature<?> feature, Runnable again, Consumer<Reply> refusal) {
         if (!open) {
-            callers.home().put(refusal);
+            callers.home().put(() -> refusal.accept(NodeReplies.starting()));
             return true;
         }
         return isFounding(feature, again, refusal);
@@ -298,7 +300,7 @@ public final class NodeService implements Service, RunService {
     @Override
     public <S> void callPacked(Feature<S> feature, PackedCommands<S> packed, Runnable onDone) {
         var home = callers.home();
-        Runnable early = () -> PackedCall.refuse(packed, NodeReplies.starting(), onDone);
+        Consumer<Reply> early = reply -> PackedCall.refuse(packed, reply, onDone);
         if (isEarly(feature, () -> callPacked(feature, packed, onDone), early)) {
             return;
         }
@@ -323,10 +325,9 @@ public final class NodeService implements Service, RunService {
 
     @Override
     public <S> void ask(Feature<S> feature, Verb.Inquiry<S> inquiry, Consumer<Reply> onReply) {
-        Runnable early = () -> onReply.accept(NodeReplies.starting());
         if (!open) {
-            early.run();
-        } else if (!isFounding(feature, () -> ask(feature, inquiry, onReply), early)) {
+            onReply.accept(NodeReplies.starting());
+        } else if (!isFounding(feature, () -> ask(feature, inquiry, onReply), onReply)) {
             ReplyWay<Reply> way = callers.home(onReply);
             way.attempt(() -> questions.ask(feature, inquiry, Freshness.NEWEST, way));
         }
@@ -338,8 +339,16 @@ public final class NodeService implements Service, RunService {
         return questions.watch(vertx, this, feature, watching, onNews);
     }
 
-    private boolean isFounding(Feature<?> feature, Runnable again, Runnable refusal) {
-        return groups.isFounding(feature, callers.home(), again, refusal)
-                || firstUse.isRaising(feature, groups.of(feature), forwarding, again, refusal);
+    private boolean isFounding(Feature<?> feature, Runnable again, Consumer<Reply> refusal) {
+        if (groups.home(feature).isThere()) {
+            return false;
+        }
+        // Creating a group needs every node, and an older one may not know the group.
+        if (forwarding.peers().lacks(feature.firstFormat())) {
+            callers.home().put(() -> refusal.accept(NodeReplies.tooNew()));
+            return true;
+        }
+        Runnable late = () -> refusal.accept(NodeReplies.starting());
+        return groups.isFounding(feature, callers.home(), again, late);
     }
 }

@@ -1,6 +1,7 @@
 package io.windlass.edge.routing;
 
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.partition.Partition;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,11 @@ interface OpenCommands {
 
     /** Encodes them for forwarding, as parts that must not be modified afterwards. */
     List<byte[]> request(int partition);
+
+    /** The newest format among them; a node of an older one cannot read the {@link #request}. */
+    default int format() {
+        return Formats.FIRST;
+    }
 
     /** Decodes the remote node's answer to {@link #request}. */
     void take(byte[] answer);

@@ -110,12 +110,12 @@ public final class CounterFeature implements Feature<CounterFeature.Counters> {
 
     @Override
     public List<MessageType<Command<Counters>>> commands() {
-        return List.of(new MessageType<>(1, 1, "Count", CounterCommand::read));
+        return List.of(new MessageType<>(1, 1, 1, "Count", CounterCommand::read));
     }
 
     @Override
     public List<MessageType<Event<Counters>>> events() {
-        return List.of(new MessageType<>(2, 1, "Counted", CounterEvent::read));
+        return List.of(new MessageType<>(2, 1, 1, "Counted", CounterEvent::read));
     }
 
     @Override

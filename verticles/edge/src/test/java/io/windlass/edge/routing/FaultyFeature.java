@@ -280,7 +280,8 @@ final class FaultyFeature implements Feature<FaultyFeature.Nothing> {
     @Override
     public List<MessageType<Command<Nothing>>> commands() {
         return List.of(
-                new MessageType<>(1, 1, "Tell", source -> new Tell(Stage.valueOf(source.text()))));
+                new MessageType<>(
+                        1, 1, 1, "Tell", source -> new Tell(Stage.valueOf(source.text()))));
     }
 
     @Override

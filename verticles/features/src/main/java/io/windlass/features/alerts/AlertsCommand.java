@@ -29,7 +29,7 @@ sealed interface AlertsCommand extends RecordCommand<Alerts> {
                     String text) {}
 
     /** Changes entries, all or none. */
-    @Message(0x0901)
+    @Message(value = 0x0901, format = 2)
     record ChangeEntries(
             @Tenant int tenant,
             @Property(

@@ -10,7 +10,7 @@ import io.windlass.kernel.rule.Moment;
 /** Facts. Numbers 0x0981 to 0x09FF, never reused. */
 sealed interface AlertsEvent extends RecordEvent<Alerts> {
     /** Entries have other texts. */
-    @Message(0x0981)
+    @Message(value = 0x0981, format = 2)
     record EntriesChanged(AlertsCommand.ChangeEntries cause) implements AlertsEvent {
         @Override
         public void evolve(Alerts state, Moment moment) {

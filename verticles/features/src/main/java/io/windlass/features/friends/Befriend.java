@@ -14,7 +14,7 @@ import java.util.Optional;
  *     exact in a new friendship
  * @param endNanos when the friendship ends, {@link Long#MAX_VALUE} for never
  */
-@Message(0x0402)
+@Message(value = 0x0402, format = 2)
 record Befriend(Pair pair, boolean isByFirst, Optional<Precision> precision, long endNanos)
         implements FriendsCommand {
     @Override

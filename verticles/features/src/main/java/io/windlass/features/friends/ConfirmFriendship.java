@@ -5,7 +5,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
 /** Confirms to the deciding partition that the second user's partition has stored its copy. */
-@Message(0x0405)
+@Message(value = 0x0405, format = 2)
 record ConfirmFriendship(Pair pair, long decidedNanos) implements FriendsCommand {
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {

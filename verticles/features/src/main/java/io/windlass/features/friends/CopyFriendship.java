@@ -8,7 +8,7 @@ import io.windlass.kernel.rule.Outcome;
  * Copies a friendship from the first user's partition to the second user's. Duplicate and stale
  * copies are ignored.
  */
-@Message(0x0404)
+@Message(value = 0x0404, format = 2)
 record CopyFriendship(
         Pair pair,
         Precision firstShown,

@@ -5,7 +5,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
 /** Deletes a user's location history on all nodes. */
-@Message(0x0407)
+@Message(value = 0x0407, format = 2)
 record EraseLocations(UserId id) implements FriendsCommand {
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {

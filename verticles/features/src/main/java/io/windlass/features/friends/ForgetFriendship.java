@@ -9,7 +9,7 @@ import java.util.Optional;
  * Ends an expired friendship, or removes the row of one that ended a minute ago. It checks the
  * deadline again, because a renewal may have overtaken it.
  */
-@Message(0x0406)
+@Message(value = 0x0406, format = 2)
 record ForgetFriendship(Pair pair) implements FriendsCommand {
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {

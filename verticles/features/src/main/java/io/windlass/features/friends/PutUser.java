@@ -6,7 +6,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
 /** Creates or replaces a user's profile. */
-@Message(0x0401)
+@Message(value = 0x0401, format = 2)
 record PutUser(UserProfile user) implements FriendsCommand {
     @Override
     public boolean isOpening() {

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param isByFirst whether the first user of {@code pair} made the request
  */
-@Message(0x0403)
+@Message(value = 0x0403, format = 2)
 record Unfriend(Pair pair, boolean isByFirst) implements FriendsCommand {
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {

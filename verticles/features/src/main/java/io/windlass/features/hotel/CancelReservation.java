@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param isDryRun whether to compute the refund without cancelling
  * @param terms the refund deadlines, earliest first
  */
-@Message(0x0609)
+@Message(value = 0x0609, format = 2)
 record CancelReservation(Reservation.Id id, String reason, boolean isDryRun, List<Terms> terms)
         implements HotelCommand, LastingCommand<Hotels> {
     private static final int PERCENT = 100;

@@ -7,7 +7,7 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 
 /** A draft expired, or an expired draft was removed. */
-@Message(0x0686)
+@Message(value = 0x0686, format = 2)
 record DraftEnded(EndDraft cause) implements HotelEvent {
     @Override
     public void evolve(Hotels state, Moment moment) {

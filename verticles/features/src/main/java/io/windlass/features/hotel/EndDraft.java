@@ -11,7 +11,7 @@ import java.util.Optional;
  * Releases the rooms of an expired draft, and removes it a day later. Sent by the node, perhaps
  * more than once.
  */
-@Message(0x0607)
+@Message(value = 0x0607, format = 2)
 record EndDraft(Reservation.Id id) implements HotelCommand {
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {

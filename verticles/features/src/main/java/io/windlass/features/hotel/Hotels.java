@@ -22,7 +22,7 @@ final class Hotels implements ChannelState {
     /** The upper byte of the message numbers. */
     static final int SYSTEM = 6;
 
-    static final ChannelTables CHANNELS = new ChannelTables("hotel", SYSTEM, 1);
+    static final ChannelTables CHANNELS = new ChannelTables("hotel", SYSTEM, 2);
 
     private static final RowType<DecidedId> KEYS = DecidedId.rows("reservation-keys");
 

@@ -11,7 +11,7 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
 
 /** Holds rooms and locks their price until the guest pays. */
-@Message(0x0605)
+@Message(value = 0x0605, format = 2)
 record MakeDraft(
         @Tenant int tenant,
         Stay stay,

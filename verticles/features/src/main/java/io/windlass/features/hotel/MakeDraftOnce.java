@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param id the client's Idempotency-Key
  */
-@Message(0x0606)
+@Message(value = 0x0606, format = 2)
 record MakeDraftOnce(CommandId id, MakeDraft draft) implements HotelCommand, OnceCommand<Hotels> {
     @Override
     public boolean isOpening() {

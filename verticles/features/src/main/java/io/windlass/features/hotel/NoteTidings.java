@@ -6,7 +6,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
 /** Records the result of a webhook delivery. Sent by the node, perhaps more than once. */
-@Message(0x060D)
+@Message(value = 0x060D, format = 2)
 record NoteTidings(long sequence, int attempt, boolean isDone) implements HotelCommand {
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {

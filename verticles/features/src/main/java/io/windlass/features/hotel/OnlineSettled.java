@@ -20,7 +20,7 @@ import io.windlass.kernel.table.Key;
  * @param total minor units
  * @param online the payment
  */
-@Message(0x068B)
+@Message(value = 0x068B, format = 2)
 record OnlineSettled(SettleOnline cause, long total, Online online)
         implements HotelEvent, EndingEvent<Hotels> {
     @Override

@@ -26,7 +26,7 @@ sealed interface OwnerCommand extends HotelCommand {
      *
      * @param accountPartition the partition of its account; 0 for the hotel's own
      */
-    @Message(0x0601)
+    @Message(value = 0x0601, format = 2)
     record PutHotel(Hotel.Id id, Hotel.Profile profile, Denomination money, int accountPartition)
             implements OwnerCommand {
         @Override
@@ -51,7 +51,7 @@ sealed interface OwnerCommand extends HotelCommand {
     }
 
     /** Adds or changes a room type. */
-    @Message(0x0602)
+    @Message(value = 0x0602, format = 2)
     record PutRoomType(
             RoomType.Id id,
             RoomType.Description description,
@@ -92,7 +92,7 @@ sealed interface OwnerCommand extends HotelCommand {
     }
 
     /** Changes ranges of nights, all or none. */
-    @Message(0x0603)
+    @Message(value = 0x0603, format = 2)
     record ChangeInventory(
             Hotel.Id id, @Property(value = "The changes.", min = 1, max = 100) List<Change> changes)
             implements OwnerCommand {
@@ -127,7 +127,7 @@ sealed interface OwnerCommand extends HotelCommand {
     }
 
     /** Sets the price steps by occupancy. */
-    @Message(0x0604)
+    @Message(value = 0x0604, format = 2)
     record SetRoomPrices(
             Hotel.Id id,
             @Property(value = "The price steps; the highest one reached applies.", max = 20)

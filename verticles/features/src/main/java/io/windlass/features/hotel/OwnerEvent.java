@@ -28,7 +28,7 @@ sealed interface OwnerEvent extends HotelEvent {
      * @param number of the hotel
      * @param isNew whether the event creates it
      */
-    @Message(0x0681)
+    @Message(value = 0x0681, format = 2)
     record HotelPut(OwnerCommand.PutHotel cause, int number, boolean isNew)
             implements OwnerEvent, DeferringEvent<Hotels> {
         @Override
@@ -74,7 +74,7 @@ sealed interface OwnerEvent extends HotelEvent {
      * @param rate its price as text
      * @param isNew whether the event creates it
      */
-    @Message(0x0682)
+    @Message(value = 0x0682, format = 2)
     record RoomTypePut(OwnerCommand.PutRoomType cause, RoomType after, String rate, boolean isNew)
             implements OwnerEvent {
         @Override
@@ -98,7 +98,7 @@ sealed interface OwnerEvent extends HotelEvent {
      *
      * @param nights the number of changed nights
      */
-    @Message(0x0683)
+    @Message(value = 0x0683, format = 2)
     record InventoryChanged(OwnerCommand.ChangeInventory cause, int nights) implements OwnerEvent {
         @Override
         public void evolve(Hotels state, Moment moment) {
@@ -126,7 +126,7 @@ sealed interface OwnerEvent extends HotelEvent {
             implements RecordDocument {}
 
     /** The price steps changed. */
-    @Message(0x0684)
+    @Message(value = 0x0684, format = 2)
     record RoomPricesSet(OwnerCommand.SetRoomPrices cause) implements OwnerEvent {
         private List<PriceStep> steps() {
             return OwnerCommand.SetRoomPrices.sorted(cause.steps());

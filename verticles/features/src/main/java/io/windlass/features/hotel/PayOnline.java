@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param ticket of the guest's page
  * @param partition the partition of payments; 0 for the hotel's own
  */
-@Message(0x060B)
+@Message(value = 0x060B, format = 2)
 record PayOnline(Reservation.Id id, String returnUrl, PaymentOrder.Ticket ticket, int partition)
         implements HotelCommand, LastingCommand<Hotels> {
     @Override

@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param partition the partition of the account; 0 for the hotel's own
  */
-@Message(0x0608)
+@Message(value = 0x0608, format = 2)
 record PayReservation(Reservation.Id id, String accountId, int partition)
         implements HotelCommand, LastingCommand<Hotels> {
     @Override

@@ -13,7 +13,7 @@ import io.windlass.kernel.rule.Moment;
  *
  * @param refund the refund in minor units
  */
-@Message(0x0688)
+@Message(value = 0x0688, format = 2)
 record ReservationCancelled(CancelReservation cause, long refund) implements HotelEvent {
     @Override
     public void evolve(Hotels state, Moment moment) {

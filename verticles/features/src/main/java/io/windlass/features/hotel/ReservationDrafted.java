@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param key the idempotency key, if any
  * @param nights the price of a room in each night
  */
-@Message(0x0685)
+@Message(value = 0x0685, format = 2)
 record ReservationDrafted(Optional<CommandId> key, MakeDraft draft, List<Reservation.Price> nights)
         implements HotelEvent {
     private static final long NANOS_PER_SECOND = 1_000_000_000;

@@ -13,7 +13,7 @@ import io.windlass.kernel.rule.Moment;
  * @param total minor units
  * @param attempt counts the transfers of the reservation, from 1; 0 if nothing is to pay
  */
-@Message(0x0687)
+@Message(value = 0x0687, format = 2)
 record ReservationPaying(PayReservation cause, long total, int attempt) implements HotelEvent {
     @Override
     public void evolve(Hotels state, Moment moment) {

@@ -15,7 +15,7 @@ import io.windlass.kernel.rule.Moment;
  * @param attempt counts the payments and transfers of the reservation, from 1; 0 if nothing is to
  *     pay
  */
-@Message(0x068A)
+@Message(value = 0x068A, format = 2)
 record ReservationPayingOnline(PayOnline cause, long total, int attempt) implements HotelEvent {
     @Override
     public void evolve(Hotels state, Moment moment) {

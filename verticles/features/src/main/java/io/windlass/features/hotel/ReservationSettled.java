@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param amount minor units
  * @param attempt the number of the transfer within the reservation
  */
-@Message(0x0689)
+@Message(value = 0x0689, format = 2)
 record ReservationSettled(SettleReservation cause, boolean isRefund, long amount, int attempt)
         implements HotelEvent, EndingEvent<Hotels> {
     @Override

@@ -9,7 +9,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
 /** Receives the outcome of a card payment. */
-@Message(SettleOnline.NUMBER)
+@Message(value = SettleOnline.NUMBER, format = 2)
 record SettleOnline(Arrival arrival, PaymentOutcome outcome)
         implements HotelCommand, ChannelCommand<Hotels> {
     static final int NUMBER = 0x060C;

@@ -9,7 +9,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
 /** Receives the wallet's outcome of a payment or a refund. */
-@Message(SettleReservation.NUMBER)
+@Message(value = SettleReservation.NUMBER, format = 2)
 record SettleReservation(Arrival arrival, TransferOutcome outcome)
         implements HotelCommand, ChannelCommand<Hotels> {
     static final int NUMBER = 0x060A;

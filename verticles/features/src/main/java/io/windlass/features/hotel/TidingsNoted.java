@@ -6,7 +6,7 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 
 /** A webhook was delivered, or is retried. */
-@Message(0x068C)
+@Message(value = 0x068C, format = 2)
 record TidingsNoted(NoteTidings cause) implements HotelEvent {
     @Override
     public void evolve(Hotels state, Moment moment) {

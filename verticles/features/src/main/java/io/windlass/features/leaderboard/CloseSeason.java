@@ -13,7 +13,7 @@ import io.windlass.kernel.rule.Outcome;
  * @param leaderboard the number of the leaderboard
  * @param season the number of the season
  */
-@Message(0x0206)
+@Message(value = 0x0206, format = 1)
 record CloseSeason(@Width(4) long leaderboard, @Width(4) long season)
         implements LeaderboardCommand {
     @Override

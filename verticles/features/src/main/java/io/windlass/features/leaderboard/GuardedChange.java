@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param change the command to execute
  * @param expected members of the same leaderboard
  */
-@Message(0x0208)
+@Message(value = 0x0208, format = 2)
 record GuardedChange(MemberChange change, List<Expected> expected) implements LeaderboardCommand {
     /**
      * The expected score of a member.

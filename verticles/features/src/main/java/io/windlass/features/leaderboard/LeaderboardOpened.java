@@ -10,7 +10,7 @@ import io.windlass.kernel.rule.Moment;
  *
  * @param cause the command, which is also the event's entire encoding
  */
-@Message(0x0281)
+@Message(value = 0x0281, format = 1)
 record LeaderboardOpened(OpenLeaderboard cause)
         implements LeaderboardEvent, RecordEvent<Leaderboards> {
     @Override

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param season the number of the season
  * @param cause the command, which may also name users without a score
  */
-@Message(0x0284)
+@Message(value = 0x0284, format = 1)
 record MembersRemoved(@Width(4) long count, @Width(4) long season, RemoveMembers cause)
         implements LeaderboardEvent, RecordEvent<Leaderboards> {
     @Override

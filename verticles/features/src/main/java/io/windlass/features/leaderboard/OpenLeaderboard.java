@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param id the leaderboard id
  * @param reset the cron expression for resets; empty for never
  */
-@Message(0x0201)
+@Message(value = 0x0201, format = 1)
 record OpenLeaderboard(int tenant, Rules rules, long spread, String id, String reset)
         implements LeaderboardCommand {
     /** The value of {@code spread} that requests the next free number. */

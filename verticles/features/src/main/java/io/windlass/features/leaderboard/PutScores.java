@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param leaderboard the leaderboard id
  * @param entries at least one, and only one with {@link #ADDS}
  */
-@Message(PutScores.NUMBER)
+@Message(value = PutScores.NUMBER, format = 1)
 record PutScores(int flags, int tenant, String leaderboard, List<Entry> entries)
         implements MemberChange {
     static final int NUMBER = 0x0204;

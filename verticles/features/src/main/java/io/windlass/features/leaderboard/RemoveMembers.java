@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param leaderboard the leaderboard id
  * @param players the members to remove
  */
-@Message(0x0205)
+@Message(value = 0x0205, format = 1)
 record RemoveMembers(int tenant, String leaderboard, List<Player> players) implements MemberChange {
     @Override
     public void write(Sink sink) {

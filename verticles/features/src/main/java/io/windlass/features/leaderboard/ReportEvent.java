@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param id the event id
  * @param score the report
  */
-@Message(0x0203)
+@Message(value = 0x0203, format = 1)
 record ReportEvent(CommandId id, ReportScore score)
         implements LeaderboardCommand, IdempotentCommand<Leaderboards> {
     private static final int ID_TEXT = 1;

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param isSpread whether the sender routed the command as for a spread leaderboard; on a mismatch
  *     it may be in the wrong partition and must be retried
  */
-@Message(0x0202)
+@Message(value = 0x0202, format = 1)
 record ReportScore(Player player, ScoreReport report, boolean isSpread)
         implements LeaderboardCommand {
     @Override

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param revokedAt the leaderboard's latest revocation when {@code then} was read; detects
  *     concurrent revocations
  */
-@Message(0x0207)
+@Message(value = 0x0207, format = 1)
 record RevokeScores(
         Player player, @Width(4) long season, long from, String reason, Held then, long revokedAt)
         implements LeaderboardCommand {

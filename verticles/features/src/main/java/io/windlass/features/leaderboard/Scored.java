@@ -28,7 +28,7 @@ import java.util.Optional;
  * @param after the new points
  * @param event the id of the event, if it has one
  */
-@Message(Scored.NUMBER)
+@Message(value = Scored.NUMBER, format = 1)
 record Scored(
         long leaderboard,
         Id128 member,

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param cause the command
  * @param changes one per member whose score changed
  */
-@Message(0x0283)
+@Message(value = 0x0283, format = 1)
 record ScoresPut(long result, @Width(4) long season, PutScores cause, List<ScoreChange> changes)
         implements ScoreEvent, RecordEvent<Leaderboards> {
     @Override

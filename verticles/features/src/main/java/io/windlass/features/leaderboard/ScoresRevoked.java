@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param lost the user's points before the rollback
  * @param cause the command
  */
-@Message(0x0286)
+@Message(value = 0x0286, format = 1)
 record ScoresRevoked(@Width(4) long leaderboard, Points lost, RevokeScores cause)
         implements LeaderboardEvent, RecordEvent<Leaderboards> {
     @Override

@@ -10,7 +10,7 @@ import io.windlass.kernel.rule.Moment;
  *
  * @param cause the command, which is also the event's entire encoding
  */
-@Message(0x0285)
+@Message(value = 0x0285, format = 1)
 record SeasonClosed(CloseSeason cause) implements LeaderboardEvent, RecordEvent<Leaderboards> {
     @Override
     public void evolve(Leaderboards state, Moment moment) {

@@ -16,7 +16,7 @@ sealed interface BookCommand extends PaymentCommand {
      * @param kept the first mismatches
      * @param psp the provider; empty in version 1
      */
-    @Message(value = 0x0710, version = 2)
+    @Message(value = 0x0710, version = 2, format = 2)
     record Reconcile(
             int tenant,
             UtcDay day,
@@ -31,7 +31,7 @@ sealed interface BookCommand extends PaymentCommand {
     }
 
     /** Resolves a mismatch. */
-    @Message(0x0711)
+    @Message(value = 0x0711, format = 2)
     record Resolve(
             Mismatch.Id id,
             Mismatch.Action action,

@@ -13,7 +13,7 @@ sealed interface BookEvent extends PaymentEvent {
     String PAID_BY_FILE = "paid, as the settlement file says";
 
     /** A settlement file was compared with our book. Version 1 stores only the mismatches. */
-    @Message(value = 0x0790, version = 2)
+    @Message(value = 0x0790, version = 2, format = 2)
     record Reconciled(BookCommand.Reconcile cause) implements BookEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -37,7 +37,7 @@ sealed interface BookEvent extends PaymentEvent {
     }
 
     /** A mismatch was accepted. Older logs also have corrections in this form. */
-    @Message(0x0791)
+    @Message(value = 0x0791, format = 2)
     record Resolved(BookCommand.Resolve cause) implements BookEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -71,7 +71,7 @@ sealed interface BookEvent extends PaymentEvent {
      * A settlement file has a charge that our book lacks. A payment at Stripe is looked up instead
      * of booked, because its refunds need the payment intent.
      */
-    @Message(0x07A0)
+    @Message(value = 0x07A0, format = 2)
     record ChargeReported(BookCommand.Resolve cause) implements BookEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -87,7 +87,7 @@ sealed interface BookEvent extends PaymentEvent {
     }
 
     /** A mismatch was corrected in the ledger. */
-    @Message(0x07A1)
+    @Message(value = 0x07A1, format = 2)
     record Corrected(BookCommand.Resolve cause) implements BookEvent {
         @Override
         public void evolve(Payments state, Moment moment) {

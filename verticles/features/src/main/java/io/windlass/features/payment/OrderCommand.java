@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Commands that other features send over channels. */
 sealed interface OrderCommand extends PaymentCommand, ChannelCommand<Payments> {
     /** Opens a payment, and adds its seller unless there is one. */
-    @Message(0x0714)
+    @Message(value = 0x0714, format = 2)
     record OrderPayment(Arrival arrival, PaymentOrder order) implements OrderCommand {
         @Override
         public Outcome<Payments> decideNext(Payments state, Moment moment) {
@@ -65,7 +65,7 @@ sealed interface OrderCommand extends PaymentCommand, ChannelCommand<Payments> {
     }
 
     /** Ends a payment that the same feature has ordered. */
-    @Message(0x0715)
+    @Message(value = 0x0715, format = 2)
     record EndPayment(
             Arrival arrival,
             PaymentOrder.Back back,

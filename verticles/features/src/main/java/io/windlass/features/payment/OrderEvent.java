@@ -11,7 +11,7 @@ sealed interface OrderEvent extends PaymentEvent {
      *
      * @param refusal the rejection number; 0 if the payment opens
      */
-    @Message(0x0795)
+    @Message(value = 0x0795, format = 2)
     record PaymentOrdered(OrderCommand.OrderPayment cause, int refusal) implements OrderEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -34,7 +34,7 @@ sealed interface OrderEvent extends PaymentEvent {
      *
      * @param given the refund in minor units
      */
-    @Message(0x0796)
+    @Message(value = 0x0796, format = 2)
     record PaymentEnded(OrderCommand.EndPayment cause, long given) implements OrderEvent {
         @Override
         public void evolve(Payments state, Moment moment) {

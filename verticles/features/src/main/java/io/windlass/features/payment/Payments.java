@@ -22,7 +22,7 @@ final class Payments implements ChannelState {
     /** The upper byte of the message numbers. */
     static final int SYSTEM = 0x07;
 
-    static final ChannelTables CHANNELS = new ChannelTables("payment", SYSTEM, 1);
+    static final ChannelTables CHANNELS = new ChannelTables("payment", SYSTEM, 2);
 
     static final List<RowType<?>> TABLES =
             Stream.concat(

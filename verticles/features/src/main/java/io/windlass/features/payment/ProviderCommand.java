@@ -16,7 +16,7 @@ sealed interface ProviderCommand extends PaymentCommand {
     String PAID = "payment.succeeded";
 
     /** A buyer has sent the form of the sandbox's page. */
-    @Message(0x0704)
+    @Message(value = 0x0704, format = 2)
     record UseCard(String token, Card card) implements ProviderCommand {
         Optional<Payment> payment(Payments state) {
             return state.pages.find(token).flatMap(page -> state.payments.find(page.payment()));
@@ -44,7 +44,7 @@ sealed interface ProviderCommand extends PaymentCommand {
     }
 
     /** Pays at the sandbox as a buyer would: for the tests of shops. */
-    @Message(0x070F)
+    @Message(value = 0x070F, format = 2)
     record PayForTest(Payment.Id id, @Property(value = "The card.", example = "pays") Card card)
             implements ProviderCommand {
         @Override
@@ -62,7 +62,7 @@ sealed interface ProviderCommand extends PaymentCommand {
      * @param signed the signed text
      * @param signature in base 16
      */
-    @Message(0x0705)
+    @Message(value = 0x0705, format = 2)
     record TakeNotice(
             Payment.Id id,
             String event,
@@ -88,7 +88,7 @@ sealed interface ProviderCommand extends PaymentCommand {
     }
 
     /** Looks a payment up at the provider. Sent by the node when due. */
-    @Message(0x0706)
+    @Message(value = 0x0706, format = 2)
     record LookUp(Payment.Id id, int attempt) implements ProviderCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
@@ -105,7 +105,7 @@ sealed interface ProviderCommand extends PaymentCommand {
     }
 
     /** Records the result of a webhook delivery. Sent by the node. */
-    @Message(0x070C)
+    @Message(value = 0x070C, format = 2)
     record NoteParcel(PendingTransfer.Id id, int attempt, boolean isDone)
             implements ProviderCommand {
         @Override
@@ -120,7 +120,7 @@ sealed interface ProviderCommand extends PaymentCommand {
     }
 
     /** Restarts the look-ups of a payment. */
-    @Message(0x070E)
+    @Message(value = 0x070E, format = 2)
     record RetryPayment(
             Payment.Id id,
             @Property(value = "The reason.", example = "the provider is back", max = 200)

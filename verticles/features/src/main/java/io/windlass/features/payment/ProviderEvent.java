@@ -9,7 +9,7 @@ import io.windlass.kernel.rule.Moment;
 /** Events of the sandbox's page, its webhooks and look-ups. */
 sealed interface ProviderEvent extends PaymentEvent {
     /** A card was used at the sandbox, which charges a payment once. */
-    @Message(0x0784)
+    @Message(value = 0x0784, format = 2)
     record CardUsed(ProviderCommand.UseCard cause) implements ProviderEvent {
         private static final long FIRST_LOOK_NANOS = 2_000_000_000L;
 
@@ -63,7 +63,7 @@ sealed interface ProviderEvent extends PaymentEvent {
     }
 
     /** A webhook confirmed a charge. */
-    @Message(0x0785)
+    @Message(value = 0x0785, format = 2)
     record NoticeTaken(ProviderCommand.TakeNotice cause) implements ProviderEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -72,7 +72,7 @@ sealed interface ProviderEvent extends PaymentEvent {
     }
 
     /** A payment was looked up and takes the provider's status. */
-    @Message(0x0786)
+    @Message(value = 0x0786, format = 2)
     record LookedUp(ProviderCommand.LookUp cause) implements ProviderEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -91,7 +91,7 @@ sealed interface ProviderEvent extends PaymentEvent {
     }
 
     /** A webhook was delivered, or is retried. */
-    @Message(0x078C)
+    @Message(value = 0x078C, format = 2)
     record ParcelNoted(ProviderCommand.NoteParcel cause) implements ProviderEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -106,7 +106,7 @@ sealed interface ProviderEvent extends PaymentEvent {
     }
 
     /** An operator restarted the look-ups of a payment. */
-    @Message(0x078E)
+    @Message(value = 0x078E, format = 2)
     record PaymentRetried(ProviderCommand.RetryPayment cause) implements ProviderEvent {
         @Override
         public void evolve(Payments state, Moment moment) {

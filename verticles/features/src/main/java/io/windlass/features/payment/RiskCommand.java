@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Commands of the risk check. */
 sealed interface RiskCommand extends PaymentCommand {
     /** Replaces the risk rules of a tenant. */
-    @Message(0x0716)
+    @Message(value = 0x0716, format = 2)
     record PutRiskRules(RiskRules rules) implements RiskCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
@@ -20,7 +20,7 @@ sealed interface RiskCommand extends PaymentCommand {
     }
 
     /** Records an answer of the risk service. Sent by the node. */
-    @Message(0x0717)
+    @Message(value = 0x0717, format = 2)
     record NoteReview(Payment.Id id, int attempt, RiskReview.Decision decision, String result)
             implements RiskCommand {
         @Override

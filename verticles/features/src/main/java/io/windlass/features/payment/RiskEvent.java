@@ -8,7 +8,7 @@ import io.windlass.kernel.rule.Moment;
 /** Events of the risk check. */
 sealed interface RiskEvent extends PaymentEvent {
     /** A tenant has new risk rules. */
-    @Message(0x0797)
+    @Message(value = 0x0797, format = 2)
     record RiskRulesPut(RiskCommand.PutRiskRules cause, boolean isFirst) implements RiskEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -22,7 +22,7 @@ sealed interface RiskEvent extends PaymentEvent {
     }
 
     /** The risk service decided on a payment, or is asked again. */
-    @Message(0x0798)
+    @Message(value = 0x0798, format = 2)
     record ReviewNoted(RiskCommand.NoteReview cause) implements RiskEvent {
         @Override
         public void evolve(Payments state, Moment moment) {

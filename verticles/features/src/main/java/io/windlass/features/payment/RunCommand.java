@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Commands that start and advance a reconciliation run. */
 sealed interface RunCommand extends PaymentCommand {
     /** Starts a run by hand. */
-    @Message(0x0719)
+    @Message(value = 0x0719, format = 2)
     record StartRun(
             @Tenant int tenant,
             @Property(value = "The day in UTC; today by default.", example = "2027-01-01")
@@ -33,7 +33,7 @@ sealed interface RunCommand extends PaymentCommand {
     }
 
     /** Starts the nightly run of a day, once. Sent by the node. */
-    @Message(0x071A)
+    @Message(value = 0x071A, format = 2)
     record StartNight(int tenant, UtcDay day) implements RunCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
@@ -50,7 +50,7 @@ sealed interface RunCommand extends PaymentCommand {
     }
 
     /** Records the comparison of the sandbox's entries in a span of time. Sent by the node. */
-    @Message(0x071B)
+    @Message(value = 0x071B, format = 2)
     record NoteSpan(
             Reconciliation.Id id,
             long firstNanos,
@@ -75,7 +75,7 @@ sealed interface RunCommand extends PaymentCommand {
      *
      * @param mismatches their number; empty if the audit gave no result
      */
-    @Message(0x071C)
+    @Message(value = 0x071C, format = 2)
     record NoteAudit(
             Reconciliation.Id id, int attempt, Optional<Integer> mismatches, List<Mismatch> kept)
             implements RunCommand {

@@ -8,7 +8,7 @@ import java.util.List;
 /** Events of a reconciliation run. */
 sealed interface RunEvent extends PaymentEvent {
     /** A client started a run. */
-    @Message(0x079C)
+    @Message(value = 0x079C, format = 2)
     record RunStarted(RunCommand.StartRun cause, UtcDay day) implements RunEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -26,7 +26,7 @@ sealed interface RunEvent extends PaymentEvent {
     }
 
     /** The node started a nightly run. */
-    @Message(0x079D)
+    @Message(value = 0x079D, format = 2)
     record NightStarted(RunCommand.StartNight cause) implements RunEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -39,7 +39,7 @@ sealed interface RunEvent extends PaymentEvent {
     }
 
     /** A run compared further entries of the sandbox. */
-    @Message(0x079E)
+    @Message(value = 0x079E, format = 2)
     record SpanNoted(RunCommand.NoteSpan cause) implements RunEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -50,7 +50,7 @@ sealed interface RunEvent extends PaymentEvent {
     }
 
     /** A run audited the ledger and ended, or tries again. */
-    @Message(0x079F)
+    @Message(value = 0x079F, format = 2)
     record AuditNoted(RunCommand.NoteAudit cause) implements RunEvent {
         @Override
         public void evolve(Payments state, Moment moment) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Commands for sellers and payouts. */
 sealed interface SellerCommand extends PaymentCommand {
     /** Adds or changes a seller. */
-    @Message(value = 0x0701, version = 2)
+    @Message(value = 0x0701, version = 2, format = 2)
     record PutSeller(
             Seller.Id id, String name, Denomination money, int fee, @Since(2) String stripeAccount)
             implements SellerCommand {
@@ -42,7 +42,7 @@ sealed interface SellerCommand extends PaymentCommand {
     }
 
     /** Pays money out to a seller. */
-    @Message(value = 0x0709, version = 2)
+    @Message(value = 0x0709, version = 2, format = 2)
     record PayOut(Payout.Id id, String sellerId, String amount, @Since(2) boolean isStripe)
             implements SellerCommand {
         @Override
@@ -69,7 +69,7 @@ sealed interface SellerCommand extends PaymentCommand {
     }
 
     /** Completes a payout that the wallet has booked, or hands it to Stripe. Sent by the node. */
-    @Message(0x070B)
+    @Message(value = 0x070B, format = 2)
     record EndPayout(Payout.Id id) implements SellerCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
@@ -90,7 +90,7 @@ sealed interface SellerCommand extends PaymentCommand {
     }
 
     /** Orders a transfer again that the wallet has refused. Sent by the node. */
-    @Message(0x070D)
+    @Message(value = 0x070D, format = 2)
     record PostAgain(PendingTransfer.Id id, int attempt) implements SellerCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {

@@ -15,7 +15,7 @@ sealed interface SellerEvent extends PaymentEvent {
      *
      * @param isNew whether the event creates it
      */
-    @Message(value = 0x0781, version = 2)
+    @Message(value = 0x0781, version = 2, format = 2)
     record SellerPut(SellerCommand.PutSeller cause, boolean isNew)
             implements SellerEvent, DeferringEvent<Payments> {
         @Override
@@ -53,7 +53,7 @@ sealed interface SellerEvent extends PaymentEvent {
      *
      * @param amount minor units
      */
-    @Message(value = 0x0789, version = 2)
+    @Message(value = 0x0789, version = 2, format = 2)
     record PayoutBegun(SellerCommand.PayOut cause, long amount) implements SellerEvent {
         private static final long BANK_NANOS = 1_000_000_000L;
 
@@ -98,7 +98,7 @@ sealed interface SellerEvent extends PaymentEvent {
     }
 
     /** A payout without a Stripe transfer was completed. */
-    @Message(0x078B)
+    @Message(value = 0x078B, format = 2)
     record PayoutEnded(SellerCommand.EndPayout cause) implements SellerEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -107,7 +107,7 @@ sealed interface SellerEvent extends PaymentEvent {
     }
 
     /** A transfer that the wallet has refused is ordered again. */
-    @Message(0x078D)
+    @Message(value = 0x078D, format = 2)
     record PostedAgain(SellerCommand.PostAgain cause) implements SellerEvent {
         @Override
         public void evolve(Payments state, Moment moment) {

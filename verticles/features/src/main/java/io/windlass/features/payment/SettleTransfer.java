@@ -8,7 +8,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
 /** The wallet tells whether it has made a transfer. */
-@Message(SettleTransfer.NUMBER)
+@Message(value = SettleTransfer.NUMBER, format = 2)
 record SettleTransfer(Arrival arrival, TransferOutcome outcome)
         implements PaymentCommand, ChannelCommand<Payments> {
     static final int NUMBER = 0x070A;

@@ -48,7 +48,7 @@ sealed interface ShopCommand extends PaymentCommand {
      * @param secret the key that signs the sandbox's webhooks
      * @param isStripe whether the buyer pays at Stripe
      */
-    @Message(value = 0x0702, version = 2)
+    @Message(value = 0x0702, version = 2, format = 2)
     record OpenPayment(
             Payment.Id id,
             Payment.Buyer buyer,
@@ -188,7 +188,7 @@ sealed interface ShopCommand extends PaymentCommand {
     }
 
     /** Cancels an unpaid payment. */
-    @Message(0x0703)
+    @Message(value = 0x0703, format = 2)
     record CancelPayment(Payment.Id id) implements ShopCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
@@ -206,7 +206,7 @@ sealed interface ShopCommand extends PaymentCommand {
     }
 
     /** Refunds an order, or a part of it. */
-    @Message(0x0707)
+    @Message(value = 0x0707, format = 2)
     record RefundOrder(
             Refund.Id id,
             @Property(value = "The payment.", example = "p-1", code = "invalid-id")
@@ -261,7 +261,7 @@ sealed interface ShopCommand extends PaymentCommand {
     }
 
     /** Makes the seller's share of an order payable. */
-    @Message(0x0708)
+    @Message(value = 0x0708, format = 2)
     record DeliverOrder(Order.Id id) implements ShopCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {

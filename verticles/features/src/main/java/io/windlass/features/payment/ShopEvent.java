@@ -10,7 +10,7 @@ import io.windlass.kernel.rule.Moment;
 /** Events caused by shops. */
 sealed interface ShopEvent extends PaymentEvent {
     /** A payment was opened. */
-    @Message(value = 0x0782, version = 2)
+    @Message(value = 0x0782, version = 2, format = 2)
     record PaymentOpened(ShopCommand.OpenPayment cause) implements ShopEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -40,7 +40,7 @@ sealed interface ShopEvent extends PaymentEvent {
     }
 
     /** An unpaid payment was cancelled. */
-    @Message(0x0783)
+    @Message(value = 0x0783, format = 2)
     record PaymentCancelled(ShopCommand.CancelPayment cause) implements ShopEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -60,7 +60,7 @@ sealed interface ShopEvent extends PaymentEvent {
      *
      * @param amount minor units
      */
-    @Message(0x0787)
+    @Message(value = 0x0787, format = 2)
     record OrderRefunded(ShopCommand.RefundOrder cause, long amount) implements ShopEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -82,7 +82,7 @@ sealed interface ShopEvent extends PaymentEvent {
     }
 
     /** An order has reached its buyer: the seller can be paid. */
-    @Message(0x0788)
+    @Message(value = 0x0788, format = 2)
     record OrderDelivered(ShopCommand.DeliverOrder cause) implements ShopEvent {
         @Override
         public void evolve(Payments state, Moment moment) {

@@ -21,7 +21,7 @@ sealed interface StripeCommand extends PaymentCommand {
      * @param isRefused whether Stripe refused the request
      * @param reason why the request or the payment failed; empty otherwise
      */
-    @Message(value = 0x0712, version = 2)
+    @Message(value = 0x0712, version = 2, format = 2)
     record NoteSession(
             Payment.Id id,
             int attempt,
@@ -70,7 +70,7 @@ sealed interface StripeCommand extends PaymentCommand {
      *
      * @param isAbsent whether Stripe lacks the refund, so that it may be requested anew
      */
-    @Message(value = 0x0713, version = 2)
+    @Message(value = 0x0713, version = 2, format = 2)
     record NoteRefund(
             Refund.Id id,
             int attempt,
@@ -90,7 +90,7 @@ sealed interface StripeCommand extends PaymentCommand {
     }
 
     /** Records Stripe's answer about the transfer of a payout. */
-    @Message(0x0718)
+    @Message(value = 0x0718, format = 2)
     record NotePayout(Payout.Id id, int attempt, StripeAnswer answer) implements StripeCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
@@ -106,7 +106,7 @@ sealed interface StripeCommand extends PaymentCommand {
     }
 
     /** Answers a repeated payout, and asks Stripe again if its transfer was given up. */
-    @Message(0x071D)
+    @Message(value = 0x071D, format = 2)
     record ResumeTransfer(Payout.Id id) implements StripeCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {

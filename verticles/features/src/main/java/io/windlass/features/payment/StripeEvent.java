@@ -14,7 +14,7 @@ sealed interface StripeEvent extends PaymentEvent {
      * A request or a webhook reported on a session. A charge is booked whatever the payment's
      * status.
      */
-    @Message(value = 0x0792, version = 2)
+    @Message(value = 0x0792, version = 2, format = 2)
     record SessionNoted(StripeCommand.NoteSession cause) implements StripeEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -77,7 +77,7 @@ sealed interface StripeEvent extends PaymentEvent {
     }
 
     /** Stripe made a refund, or is asked again. */
-    @Message(value = 0x0793, version = 2)
+    @Message(value = 0x0793, version = 2, format = 2)
     record RefundNoted(StripeCommand.NoteRefund cause) implements StripeEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -99,7 +99,7 @@ sealed interface StripeEvent extends PaymentEvent {
      *
      * @param amount minor units
      */
-    @Message(0x0794)
+    @Message(value = 0x0794, format = 2)
     record RefundAskedAgain(ShopCommand.RefundOrder cause, long amount) implements StripeEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -116,7 +116,7 @@ sealed interface StripeEvent extends PaymentEvent {
     }
 
     /** The ledger has a payout, so Stripe is asked to transfer it. */
-    @Message(0x0799)
+    @Message(value = 0x0799, format = 2)
     record TransferRequested(SellerCommand.EndPayout cause) implements StripeEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -134,7 +134,7 @@ sealed interface StripeEvent extends PaymentEvent {
     }
 
     /** Stripe made or refused a transfer, or is asked again. */
-    @Message(0x079A)
+    @Message(value = 0x079A, format = 2)
     record PayoutNoted(StripeCommand.NotePayout cause) implements StripeEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
@@ -156,7 +156,7 @@ sealed interface StripeEvent extends PaymentEvent {
     }
 
     /** A client repeated a payout whose transfer was given up. */
-    @Message(0x079B)
+    @Message(value = 0x079B, format = 2)
     record TransferResumed(StripeCommand.ResumeTransfer cause) implements StripeEvent {
         @Override
         public void evolve(Payments state, Moment moment) {

@@ -4,7 +4,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 
 /** The wallet has made a transfer, or refused it. */
-@Message(0x078A)
+@Message(value = 0x078A, format = 2)
 record TransferSettled(SettleTransfer cause) implements PaymentEvent {
     @Override
     public void evolve(Payments state, Moment moment) {

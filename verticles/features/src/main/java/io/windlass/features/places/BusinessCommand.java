@@ -10,7 +10,7 @@ import java.util.Optional;
 /** The commands of businesses. Numbers 0x0501 to 0x057F, never reused. */
 sealed interface BusinessCommand extends RecordCommand<Businesses> {
     /** Creates or replaces a business. */
-    @Message(0x0501)
+    @Message(value = 0x0501, format = 2)
     record PutBusiness(Business.Id id, Business.Details details) implements BusinessCommand {
         @Override
         public boolean isOpening() {
@@ -32,7 +32,7 @@ sealed interface BusinessCommand extends RecordCommand<Businesses> {
     }
 
     /** Removes a business. */
-    @Message(0x0502)
+    @Message(value = 0x0502, format = 2)
     record RemoveBusiness(Business.Id id) implements BusinessCommand {
         @Override
         public Outcome<Businesses> decide(Businesses state, Moment moment) {

@@ -12,7 +12,7 @@ import java.util.List;
  * @param delayNanos the delay before redelivery
  * @param reason the consumer's reason for a nack; may be empty
  */
-@Message(0x0811)
+@Message(value = 0x0811, format = 2)
 record Acknowledge(
         Group.Id group, List<Receipt> receipts, boolean isDone, long delayNanos, String reason)
         implements QueueCommand {

@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param valid the receipts that were still valid
  */
-@Message(0x0891)
+@Message(value = 0x0891, format = 2)
 record Acknowledged(Acknowledge cause, List<Receipt> valid) implements QueueEvent {
     static final Result RESULT =
             Result.of(

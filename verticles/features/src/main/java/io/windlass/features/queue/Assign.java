@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Stores the partition assignment that a group's leader has computed. */
-@Message(0x0808)
+@Message(value = 0x0808, format = 2)
 record Assign(Group.Id group, String member, int generation, List<Share> shares)
         implements QueueCommand {
     private static final int BYTES_MAX = 60_000;

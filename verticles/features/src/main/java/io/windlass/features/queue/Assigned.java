@@ -5,7 +5,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 
 /** Every member has its assignment, and the group is stable. */
-@Message(0x0888)
+@Message(value = 0x0888, format = 2)
 record Assigned(Assign cause) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param generation the member's generation; negative to skip the check
  */
-@Message(0x0809)
+@Message(value = 0x0809, format = 2)
 record Beat(Group.Id group, String member, int generation) implements QueueCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {

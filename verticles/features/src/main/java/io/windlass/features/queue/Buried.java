@@ -6,7 +6,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
 /** Messages were dead-lettered, so their group can advance past them. */
-@Message(0x0892)
+@Message(value = 0x0892, format = 2)
 record Buried(Bury cause, List<Span> dead) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

@@ -7,7 +7,7 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 
 /** Dead-letters messages whose last delivery timed out. Sent by the node. */
-@Message(0x0812)
+@Message(value = 0x0812, format = 2)
 record Bury(Progress.Id id) implements QueueCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {

@@ -10,7 +10,7 @@ import java.util.Optional;
  * Appends a delayed message to its partition when it is due. Sent by the node, possibly more than
  * once.
  */
-@Message(0x0805)
+@Message(value = 0x0805, format = 2)
 record Deliver(Delayed.Id id) implements QueueCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {

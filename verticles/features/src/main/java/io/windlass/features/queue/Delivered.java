@@ -9,7 +9,7 @@ import io.windlass.kernel.rule.Moment;
  *
  * @param offset its offset, or {@link #NOWHERE} if its topic was deleted
  */
-@Message(0x0885)
+@Message(value = 0x0885, format = 2)
 record Delivered(Deliver cause, long offset) implements QueueEvent {
     static final long NOWHERE = -1;
 

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * Ends the join phase at its deadline, evicting members that have not rejoined. Sent by the node.
  */
-@Message(0x080B)
+@Message(value = 0x080B, format = 2)
 record EndJoining(Group.Id group) implements QueueCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {

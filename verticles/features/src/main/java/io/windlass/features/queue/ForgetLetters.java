@@ -7,7 +7,7 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 
 /** Forgets dead letters whose messages have expired. Sent by the node, perhaps repeatedly. */
-@Message(0x0814)
+@Message(value = 0x0814, format = 2)
 record ForgetLetters(List<DeadLetter.Id> ids) implements QueueCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {

@@ -7,7 +7,7 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 
 /** Forgets producers that have sent nothing for a day. Sent by the node, perhaps repeatedly. */
-@Message(0x080F)
+@Message(value = 0x080F, format = 2)
 record ForgetProducers(List<Producer.Id> ids) implements QueueCommand {
     static final long IDLE_NANOS = 86_400_000_000_000L;
 

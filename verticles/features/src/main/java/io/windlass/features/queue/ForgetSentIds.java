@@ -7,7 +7,7 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 
 /** Deletes expired message ids. Sent by the node, possibly more than once. */
-@Message(0x0806)
+@Message(value = 0x0806, format = 2)
 record ForgetSentIds(List<SentId.Id> ids) implements QueueCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {

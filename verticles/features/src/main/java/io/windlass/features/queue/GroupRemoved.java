@@ -6,7 +6,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
 /** A group was deleted. A new group with its name starts from scratch. */
-@Message(0x088D)
+@Message(value = 0x088D, format = 2)
 record GroupRemoved(RemoveGroup cause, List<Progress.Id> progress) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param isNew whether the member id may be unknown to the group
  * @param sharing Kafka's protocol type; empty for an HTTP member
  */
-@Message(0x0807)
+@Message(value = 0x0807, format = 2)
 record Join(
         Group.Id group,
         String member,

@@ -6,7 +6,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
 /** A member has joined the next generation of its group. */
-@Message(0x0887)
+@Message(value = 0x0887, format = 2)
 record Joined(Join cause) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

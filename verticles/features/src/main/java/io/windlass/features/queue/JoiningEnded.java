@@ -6,7 +6,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
 /** Members that did not rejoin in time were evicted. */
-@Message(0x088B)
+@Message(value = 0x088B, format = 2)
 record JoiningEnded(EndJoining cause, List<String> late) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

@@ -6,7 +6,7 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 
 /** Removes members from a group, on request or after a session timeout. */
-@Message(0x080A)
+@Message(value = 0x080A, format = 2)
 record Leave(Group.Id group, List<String> members, boolean isForSilence) implements QueueCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {

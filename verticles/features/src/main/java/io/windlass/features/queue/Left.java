@@ -6,7 +6,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
 /** Members left their group, which triggers a rebalance. */
-@Message(0x088A)
+@Message(value = 0x088A, format = 2)
 record Left(Leave cause, List<String> gone) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

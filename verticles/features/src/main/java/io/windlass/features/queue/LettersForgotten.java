@@ -6,7 +6,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
 /** Dead letters are forgotten, since their messages are gone. */
-@Message(0x0894)
+@Message(value = 0x0894, format = 2)
 record LettersForgotten(ForgetLetters cause, List<DeadLetter.Id> ids) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

@@ -6,7 +6,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
 /** Allocates an id for an idempotent producer. */
-@Message(0x080E)
+@Message(value = 0x080E, format = 2)
 record NumberProducer(@Tenant int tenant) implements QueueCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {

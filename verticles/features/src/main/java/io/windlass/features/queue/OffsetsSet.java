@@ -8,7 +8,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
 /** A group's offsets were committed or reset. */
-@Message(0x088C)
+@Message(value = 0x088C, format = 2)
 record OffsetsSet(SetOffsets cause, List<Progress> progress) implements QueueEvent {
     /** The answer to clients of HTTP. */
     static final Result RESULT =

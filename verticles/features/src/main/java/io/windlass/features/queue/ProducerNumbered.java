@@ -5,7 +5,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 
 /** A unique producer id was allocated. */
-@Message(0x088E)
+@Message(value = 0x088E, format = 2)
 record ProducerNumbered(NumberProducer cause, int number) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

@@ -6,7 +6,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
 /** Producers are forgotten: a batch that they send again counts as new. */
-@Message(0x088F)
+@Message(value = 0x088F, format = 2)
 record ProducersForgotten(ForgetProducers cause, List<Producer.Id> ids) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

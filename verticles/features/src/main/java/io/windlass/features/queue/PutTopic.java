@@ -8,7 +8,7 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
 
 /** Creates a topic or changes its settings. */
-@Message(0x0801)
+@Message(value = 0x0801, format = 2)
 record PutTopic(
         Topic.Id id,
         @Property(

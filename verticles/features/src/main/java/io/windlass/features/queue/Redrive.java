@@ -13,7 +13,7 @@ import java.util.Map;
  * @param reason free text for the audit trail
  * @param letters the dead letters found when the request was read
  */
-@Message(0x0813)
+@Message(value = 0x0813, format = 2)
 record Redrive(Topic.Id topic, String reason, List<DeadLetter.Id> letters) implements QueueCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {

@@ -8,7 +8,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
 /** Dead letters became deliverable again, with their delivery count reset. */
-@Message(0x0893)
+@Message(value = 0x0893, format = 2)
 record Redriven(Redrive cause, List<DeadLetter.Id> back) implements QueueEvent {
     static final Result RESULT = Result.of(Result.Member.of("redriven", Shapes.whole(0, 1)));
 

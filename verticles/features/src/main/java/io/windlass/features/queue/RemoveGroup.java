@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param progress its progress rows, which are deleted too
  * @param isForSilence whether the node is expiring an idle group
  */
-@Message(0x080D)
+@Message(value = 0x080D, format = 2)
 record RemoveGroup(Group.Id group, List<Progress.Id> progress, boolean isForSilence)
         implements QueueCommand {
     @Override

@@ -6,7 +6,7 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
 
 /** Removes a topic with its messages. */
-@Message(0x0802)
+@Message(value = 0x0802, format = 2)
 record RemoveTopic(Topic.Id id) implements QueueCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {

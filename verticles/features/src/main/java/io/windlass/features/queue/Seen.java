@@ -5,7 +5,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 
 /** A heartbeat renewed a member's session. */
-@Message(0x0889)
+@Message(value = 0x0889, format = 2)
 record Seen(Beat cause) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

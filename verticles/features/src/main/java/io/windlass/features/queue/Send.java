@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Adds messages to partitions of a topic. */
-@Message(0x0803)
+@Message(value = 0x0803, format = 2)
 record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
     private static final int HEAD_BYTES = 256;
 

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  *
  * @param puts the result for each part of the command
  */
-@Message(0x0883)
+@Message(value = 0x0883, format = 2)
 record Sent(Send cause, List<Put> puts) implements QueueEvent {
     /** The answer to the sender. */
     static final Result RESULT =

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param ids the command's ids that had expired
  */
-@Message(0x0886)
+@Message(value = 0x0886, format = 2)
 record SentIdsForgotten(ForgetSentIds cause, List<SentId.Id> ids) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

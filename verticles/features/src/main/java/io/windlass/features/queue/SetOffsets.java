@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param member the committing member; empty for a commit from outside the group
  */
-@Message(0x080C)
+@Message(value = 0x080C, format = 2)
 record SetOffsets(Group.Id group, String member, int generation, List<Offset> offsets)
         implements QueueCommand {
     /** The offset that stands for the next new message. */

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param visibleNanos after which time others get them unless they are acknowledged; 0 if they are
  *     at once
  */
-@Message(0x0810)
+@Message(value = 0x0810, format = 2)
 record Take(Group.Id group, String member, List<Portion> portions, long visibleNanos)
         implements QueueCommand {
     /**

@@ -6,7 +6,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
 /** A member claimed messages. */
-@Message(0x0890)
+@Message(value = 0x0890, format = 2)
 record Taken(Take cause) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

@@ -11,7 +11,7 @@ import io.windlass.kernel.rule.Moment;
  * @param terms its resulting settings
  * @param isNew whether it was created rather than updated
  */
-@Message(0x0881)
+@Message(value = 0x0881, format = 2)
 record TopicPut(PutTopic cause, int number, Topic.Terms terms, boolean isNew)
         implements QueueEvent {
     @Override

@@ -10,7 +10,7 @@ import io.windlass.kernel.rule.Moment;
  *
  * @param terms its last settings
  */
-@Message(0x0882)
+@Message(value = 0x0882, format = 2)
 record TopicRemoved(RemoveTopic cause, Topic.Terms terms) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

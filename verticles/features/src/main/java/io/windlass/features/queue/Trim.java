@@ -7,7 +7,7 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
 
 /** Removes the expired messages of a lane. Sent by the node, possibly more than once. */
-@Message(0x0804)
+@Message(value = 0x0804, format = 2)
 record Trim(Lane.Id lane) implements QueueCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {

@@ -9,7 +9,7 @@ import io.windlass.kernel.rule.Moment;
  *
  * @param start the first retained offset
  */
-@Message(0x0884)
+@Message(value = 0x0884, format = 2)
 record Trimmed(Trim cause, long start) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

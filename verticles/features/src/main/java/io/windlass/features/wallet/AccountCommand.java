@@ -54,7 +54,7 @@ sealed interface AccountCommand extends WalletCommand {
      * @param direction the direction to block, in addition to any existing freeze
      * @param reason free text, may be empty
      */
-    @Message(0x0102)
+    @Message(value = 0x0102, format = 1)
     record FreezeAccount(Target target, Direction direction, String reason)
             implements AccountCommand {
         @Override
@@ -78,7 +78,7 @@ sealed interface AccountCommand extends WalletCommand {
      *
      * @param reason free text, may be empty
      */
-    @Message(0x0103)
+    @Message(value = 0x0103, format = 1)
     record UnfreezeAccount(Target target, String reason) implements AccountCommand {
         @Override
         public Outcome<Wallets> decide(Wallets state, WalletAccount account, Moment moment) {
@@ -96,7 +96,7 @@ sealed interface AccountCommand extends WalletCommand {
     }
 
     /** Closes an open, empty account for ever. */
-    @Message(0x0104)
+    @Message(value = 0x0104, format = 1)
     record CloseAccount(Target target) implements AccountCommand {
         @Override
         public Outcome<Wallets> decide(Wallets state, WalletAccount account, Moment moment) {
@@ -120,7 +120,7 @@ sealed interface AccountCommand extends WalletCommand {
      *
      * @param amount decimal text, because only the partition knows the account's currency
      */
-    @Message(0x0105)
+    @Message(value = 0x0105, format = 1)
     record SetLimit(Target target, String amount) implements AccountCommand {
         private static final String FIELD = "overdraft_limit";
 
@@ -159,7 +159,7 @@ sealed interface AccountCommand extends WalletCommand {
      *
      * @param metadata the complete new metadata
      */
-    @Message(0x0115)
+    @Message(value = 0x0115, format = 2)
     record SetMetadata(Target target, Metadata metadata) implements AccountCommand {
         @Override
         public int bytes() {

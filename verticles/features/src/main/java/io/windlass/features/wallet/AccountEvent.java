@@ -40,7 +40,7 @@ sealed interface AccountEvent extends WalletEvent {
      * @param handle the permanent handle of the account
      * @param opening the command as it was given
      */
-    @Message(0x0181)
+    @Message(value = 0x0181, format = 1)
     record AccountOpened(long handle, OpenAccount opening) implements AccountEvent {
         @Override
         public void evolve(Wallets state, Moment moment) {
@@ -91,7 +91,7 @@ sealed interface AccountEvent extends WalletEvent {
      * @param direction what the command asked for
      * @param reason free text, may be empty
      */
-    @Message(0x0182)
+    @Message(value = 0x0182, format = 1)
     record AccountFrozen(Direction direction, AccountChange change, String reason)
             implements Changed {
         @Override
@@ -105,7 +105,7 @@ sealed interface AccountEvent extends WalletEvent {
      *
      * @param reason free text, may be empty
      */
-    @Message(0x0183)
+    @Message(value = 0x0183, format = 1)
     record AccountUnfrozen(AccountChange change, String reason) implements Changed {
         @Override
         public void write(Sink sink) {
@@ -126,7 +126,7 @@ sealed interface AccountEvent extends WalletEvent {
     }
 
     /** An account was closed permanently. Layout: 0 u8 | change. */
-    @Message(0x0184)
+    @Message(value = 0x0184, format = 1)
     record AccountClosed(AccountChange change) implements Changed {
         @Override
         public void write(Sink sink) {
@@ -146,7 +146,7 @@ sealed interface AccountEvent extends WalletEvent {
     }
 
     /** An overdraft limit was changed. Layout: 0 u8 | change. */
-    @Message(0x0185)
+    @Message(value = 0x0185, format = 1)
     record LimitSet(AccountChange change) implements Changed {
         @Override
         public void write(Sink sink) {

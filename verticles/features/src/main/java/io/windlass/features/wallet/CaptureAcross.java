@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param payer the payer's partition
  * @param receiver the receiver's partition
  */
-@Message(0x0121)
+@Message(value = 0x0121, format = 2)
 record CaptureAcross(HoldCommand.CaptureHold capture, int payer, int receiver)
         implements WalletCommand, LastingCommand<Wallets> {
     @Override

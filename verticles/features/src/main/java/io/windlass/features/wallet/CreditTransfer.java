@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param arrival identifies the channel message
  * @param transfer the transfer, whose amount is already reserved at the source
  */
-@Message(0x010A)
+@Message(value = 0x010A, format = 2)
 record CreditTransfer(Arrival arrival, Transfer transfer)
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override

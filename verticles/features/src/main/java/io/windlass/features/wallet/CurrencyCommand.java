@@ -23,7 +23,7 @@ sealed interface CurrencyCommand extends WalletCommand {
      * @param code capitals and digits
      * @param name the display name
      */
-    @Message(0x0107)
+    @Message(value = 0x0107, format = 1)
     record RegisterCurrency(long change, @Width(1) int scale, String code, String name)
             implements CurrencyCommand {
         private static final int COUNT_MAX = 4_096;
@@ -66,7 +66,7 @@ sealed interface CurrencyCommand extends WalletCommand {
      *
      * @param edition from 1
      */
-    @Message(0x0108)
+    @Message(value = 0x0108, format = 1)
     record AdoptEdition(@Width(2) int edition) implements CurrencyCommand {
         @Override
         public Outcome<Wallets> decide(Wallets state, Moment moment) {

@@ -19,7 +19,7 @@ sealed interface CurrencyEvent extends WalletEvent {
      * @param code capitals and digits
      * @param name the display name
      */
-    @Message(0x0188)
+    @Message(value = 0x0188, format = 1)
     record CurrencyRegistered(
             long change, @Width(2) int number, @Width(1) int scale, String code, String name)
             implements CurrencyEvent {
@@ -47,7 +47,7 @@ sealed interface CurrencyEvent extends WalletEvent {
      * @param change number of the change
      * @param edition the number of the resource file
      */
-    @Message(0x0189)
+    @Message(value = 0x0189, format = 1)
     record EditionAdopted(long change, @Width(2) int edition) implements CurrencyEvent {
         @Override
         public void evolve(Wallets state, Moment moment) {

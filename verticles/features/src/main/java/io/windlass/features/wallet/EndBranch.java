@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param tenant the owning tenant
  * @param isConfirmed whether the money moves
  */
-@Message(0x0119)
+@Message(value = 0x0119, format = 2)
 record EndBranch(Arrival arrival, OpenGroup.Id id, int tenant, boolean isConfirmed)
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override

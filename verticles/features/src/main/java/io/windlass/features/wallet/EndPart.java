@@ -13,7 +13,7 @@ import io.windlass.kernel.rule.Outcome;
  * @param arrival identifies the channel message
  * @param isConfirmed whether the legs take effect
  */
-@Message(0x011F)
+@Message(value = 0x011F, format = 2)
 record EndPart(Arrival arrival, GroupPart.Id id, boolean isConfirmed)
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override

@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param sequence the sequence of the decision in the destination's partition
  * @param timeNanos the time of that decision
  */
-@Message(0x010B)
+@Message(value = 0x010B, format = 2)
 record EndTransfer(
         Arrival arrival,
         Id128 source,

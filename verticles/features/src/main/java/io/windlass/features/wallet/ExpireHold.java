@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param hold the hold
  */
-@Message(0x0113)
+@Message(value = 0x0113, format = 2)
 record ExpireHold(Hold.Id hold) implements WalletCommand {
     @Override
     public Outcome<Wallets> decide(Wallets state, Moment moment) {

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param isAwaited whether the sender wants to hear the outcome
  * @param isSingle whether it is a single transfer that is to be done like this
  */
-@Message(0x0116)
+@Message(value = 0x0116, format = 2)
 record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
         implements WalletCommand, LastingCommand<Wallets> {
     private static final int LEG_BYTES = 512;

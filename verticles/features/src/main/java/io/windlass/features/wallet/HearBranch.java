@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param failure the reason, if its try was refused
  * @param balance after a confirm, the posted balance of the branch's last account; otherwise 0
  */
-@Message(0x011A)
+@Message(value = 0x011A, format = 2)
 record HearBranch(
         Arrival arrival,
         OpenGroup.Id id,

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param owed after a try, the amounts that receivers in other partitions have to reserve
  * @param balance after a confirm, the posted balance of the part's first account
  */
-@Message(0x0120)
+@Message(value = 0x0120, format = 2)
 record HearPart(
         Arrival arrival,
         OpenGroup.Id group,

@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param partition the receiver's partition
  * @param isAwaited whether the client waits for the final outcome
  */
-@Message(0x011B)
+@Message(value = 0x011B, format = 2)
 record HoldAcross(PlaceHold hold, int partition, boolean isAwaited)
         implements WalletCommand, LastingCommand<Wallets> {
     @Override

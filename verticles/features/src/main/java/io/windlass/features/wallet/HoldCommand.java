@@ -127,7 +127,7 @@ sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wallets> {
      * @param isFinal whether the rest is released
      * @param isAcross whether {@code to} is in another partition
      */
-    @Message(0x0111)
+    @Message(value = 0x0111, format = 2)
     record CaptureHold(
             Target target,
             CommandId id,
@@ -247,7 +247,7 @@ sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wallets> {
     }
 
     /** Releases the remainder of a hold. */
-    @Message(0x0112)
+    @Message(value = 0x0112, format = 2)
     record VoidHold(Target target, CommandId id) implements HoldCommand {
         @Override
         public Outcome<Wallets> decide(Wallets state, Hold hold) {

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * @param legs in their order
  * @param isAwaited whether the client waits for the final outcome
  */
-@Message(0x011D)
+@Message(value = 0x011D, format = 2)
 record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean isAwaited)
         implements WalletCommand, LastingCommand<Wallets> {
     private static final int LEG_BYTES = 1_024;

@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param transfer with a note
  */
-@Message(0x0114)
+@Message(value = 0x0114, format = 2)
 record NotedTransfer(Transfer transfer) implements WalletCommand, IdempotentCommand<Wallets> {
     @Override
     public int bytes() {

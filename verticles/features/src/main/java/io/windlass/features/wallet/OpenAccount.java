@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param overdraftLimit how far it may go below zero, minor units
  * @param metadata client-defined strings
  */
-@Message(0x0101)
+@Message(value = 0x0101, format = 1)
 record OpenAccount(
         int tenant,
         String accountId,

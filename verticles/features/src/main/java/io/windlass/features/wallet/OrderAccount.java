@@ -15,7 +15,7 @@ import java.util.List;
  * @param arrival identifies the channel message
  * @param opening the request
  */
-@Message(0x0171)
+@Message(value = 0x0171, format = 2)
 record OrderAccount(Arrival arrival, OpenAccount opening)
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override

@@ -18,7 +18,7 @@ import java.util.List;
  * @param transfer the request
  * @param partition the partition of the destination account
  */
-@Message(0x0170)
+@Message(value = 0x0170, format = 2)
 record OrderTransfer(Arrival arrival, int answer, String subject, Transfer transfer, int partition)
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param paid the captured amount, minor units
  * @param released the released amount
  */
-@Message(0x011C)
+@Message(value = 0x011C, format = 2)
 record PayBranch(Arrival arrival, OpenGroup.Id id, int tenant, long paid, long released)
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param order the payment; without a receiver if a capture is to name it
  * @param seconds the lifetime of the hold, or 0 for no expiry
  */
-@Message(0x0110)
+@Message(value = 0x0110, format = 2)
 record PlaceHold(Transfer order, long seconds)
         implements WalletCommand, IdempotentCommand<Wallets> {
     @Override

@@ -68,7 +68,7 @@ sealed interface StripingCommand extends WalletCommand {
      * @param first the number of the group's lowest partition
      * @param partitions how many partitions the group has
      */
-    @Message(0x0130)
+    @Message(value = 0x0130, format = 2)
     record OpenStriped(OpenAccount opening, int first, int partitions) implements StripingCommand {
         @Override
         public boolean isOpening() {
@@ -97,7 +97,7 @@ sealed interface StripingCommand extends WalletCommand {
      * @param opening describes the account
      * @param isClosing whether the home stripe waits for a report
      */
-    @Message(0x0131)
+    @Message(value = 0x0131, format = 2)
     record SyncStripe(
             Arrival arrival,
             Stripe stripe,
@@ -125,7 +125,7 @@ sealed interface StripingCommand extends WalletCommand {
     }
 
     /** Tells the home stripe of the account {@code name} the balances of a frozen stripe. */
-    @Message(0x0132)
+    @Message(value = 0x0132, format = 2)
     record ReportStripe(Arrival arrival, Id128 name, Balances balances)
             implements StripingCommand, ChannelCommand<Wallets> {
         @Override

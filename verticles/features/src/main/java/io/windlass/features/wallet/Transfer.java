@@ -35,7 +35,7 @@ import java.util.Optional;
  * @param note optional details; within a partition, a transfer with a note runs as a {@link
  *     NotedTransfer}
  */
-@Message(WalletCommand.TRANSFER)
+@Message(value = WalletCommand.TRANSFER, format = 1)
 record Transfer(
         CommandId id,
         int tenant,

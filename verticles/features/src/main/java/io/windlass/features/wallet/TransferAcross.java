@@ -29,7 +29,7 @@ import java.util.Optional;
  * @param partition the partition of the destination account
  * @param isAwaited whether the client waits for the final outcome
  */
-@Message(0x0109)
+@Message(value = 0x0109, format = 2)
 record TransferAcross(Transfer transfer, int partition, boolean isAwaited)
         implements WalletCommand, LastingCommand<Wallets> {
     @Override

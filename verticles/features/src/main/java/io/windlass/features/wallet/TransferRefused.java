@@ -33,7 +33,7 @@ import java.util.Optional;
  * @param from the source account
  * @param to the destination account
  */
-@Message(WalletEvent.TRANSFER_REFUSED)
+@Message(value = WalletEvent.TRANSFER_REFUSED, format = 1)
 record TransferRefused(
         CommandId id,
         int tenant,

@@ -31,7 +31,7 @@ import java.util.Optional;
  * @param from the source account after the event
  * @param to the destination account after the event
  */
-@Message(WalletEvent.TRANSFERRED)
+@Message(value = WalletEvent.TRANSFERRED, format = 1)
 record Transferred(
         CommandId id, int tenant, int currency, long amount, long bodyHash, Side from, Side to)
         implements TransferEvent {

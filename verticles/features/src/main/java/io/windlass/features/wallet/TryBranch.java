@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param tenant the owning tenant
  * @param shares the amounts to reserve
  */
-@Message(0x0118)
+@Message(value = 0x0118, format = 2)
 record TryBranch(Arrival arrival, OpenGroup.Id id, int tenant, List<Share> shares)
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override

@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param arrival identifies the channel message
  */
-@Message(0x011E)
+@Message(value = 0x011E, format = 2)
 record TryPart(Arrival arrival, GroupPart part) implements WalletCommand, ChannelCommand<Wallets> {
     @Override
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {

@@ -20,7 +20,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
      *
      * @param secret the secret for a new webhook; an existing one keeps its own
      */
-    @Message(0x0A01)
+    @Message(value = 0x0A01, format = 2)
     record PutWebhook(Webhook.Id webhook, Webhook.Wish wish, String secret)
             implements WebhooksCommand {
         @Override
@@ -43,7 +43,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
     }
 
     /** Removes a webhook. */
-    @Message(0x0A02)
+    @Message(value = 0x0A02, format = 2)
     record RemoveWebhook(Webhook.Id webhook) implements WebhooksCommand {
         @Override
         public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
@@ -54,7 +54,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
     }
 
     /** Publishes an event to the subscribed webhooks. */
-    @Message(0x0A03)
+    @Message(value = 0x0A03, format = 2)
     record Announce(
             @Tenant int tenant,
             @Property(
@@ -98,7 +98,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
     }
 
     /** Records the result of an attempt. Sent by the node, perhaps more than once. */
-    @Message(0x0A04)
+    @Message(value = 0x0A04, format = 2)
     record NoteAttempt(Delivery.Id delivery, int attempt, boolean isDone, String result)
             implements WebhooksCommand {
         @Override
@@ -115,7 +115,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
     }
 
     /** Sends a message again, whatever its status. */
-    @Message(0x0A05)
+    @Message(value = 0x0A05, format = 2)
     record Resend(Delivery.Id delivery) implements WebhooksCommand {
         @Override
         public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
@@ -132,7 +132,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
     }
 
     /** Deletes an old or orphaned delivery. Sent by the node. */
-    @Message(0x0A06)
+    @Message(value = 0x0A06, format = 2)
     record ForgetDelivery(Delivery.Id delivery) implements WebhooksCommand {
         @Override
         public Outcome<Webhooks> decide(Webhooks state, Moment moment) {

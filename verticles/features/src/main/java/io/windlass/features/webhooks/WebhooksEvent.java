@@ -20,7 +20,7 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
      *
      * @param isNew whether it was created rather than updated
      */
-    @Message(0x0A81)
+    @Message(value = 0x0A81, format = 2)
     record WebhookPut(WebhooksCommand.PutWebhook cause, boolean isNew) implements WebhooksEvent {
         @Override
         public void evolve(Webhooks state, Moment moment) {
@@ -47,7 +47,7 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     }
 
     /** A webhook was removed. Its deliveries are deleted as they become due. */
-    @Message(0x0A82)
+    @Message(value = 0x0A82, format = 2)
     record WebhookRemoved(WebhooksCommand.RemoveWebhook cause) implements WebhooksEvent {
         @Override
         public void evolve(Webhooks state, Moment moment) {
@@ -67,7 +67,7 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
             implements RecordDocument {}
 
     /** An event was announced, creating a delivery for each subscribed webhook. */
-    @Message(0x0A83)
+    @Message(value = 0x0A83, format = 2)
     record Announced(WebhooksCommand.Announce cause, int count) implements WebhooksEvent {
         @Override
         public void evolve(Webhooks state, Moment moment) {
@@ -92,7 +92,7 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
             implements RecordDocument {}
 
     /** A delivery attempt succeeded or failed. */
-    @Message(0x0A84)
+    @Message(value = 0x0A84, format = 2)
     record Attempted(WebhooksCommand.NoteAttempt cause) implements WebhooksEvent {
         @Override
         public void evolve(Webhooks state, Moment moment) {
@@ -116,7 +116,7 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     }
 
     /** A message is to be sent again. */
-    @Message(0x0A85)
+    @Message(value = 0x0A85, format = 2)
     record Resent(WebhooksCommand.Resend cause) implements WebhooksEvent {
         @Override
         public void evolve(Webhooks state, Moment moment) {
@@ -138,7 +138,7 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     }
 
     /** An old or orphaned delivery was deleted. */
-    @Message(0x0A86)
+    @Message(value = 0x0A86, format = 2)
     record DeliveryForgotten(WebhooksCommand.ForgetDelivery cause) implements WebhooksEvent {
         @Override
         public void evolve(Webhooks state, Moment moment) {

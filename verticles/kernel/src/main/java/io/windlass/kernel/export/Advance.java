@@ -13,7 +13,7 @@ import io.windlass.kernel.rule.Outcome;
  * @param sink the sink's number, from 1
  * @param sequence the last event received
  */
-@Message(0x0F01)
+@Message(value = 0x0F01, format = 1)
 public record Advance(@Width(1) int sink, long sequence) implements RecordCommand<Exports> {
     static final Answer DONE = Answer.done(out -> {});
 

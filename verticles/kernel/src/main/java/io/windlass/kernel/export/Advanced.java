@@ -10,7 +10,7 @@ import io.windlass.kernel.rule.Moment;
  *
  * @param cause the command
  */
-@Message(0x0F81)
+@Message(value = 0x0F81, format = 1)
 record Advanced(Advance cause) implements RecordEvent<Exports> {
     @Override
     public void evolve(Exports state, Moment moment) {

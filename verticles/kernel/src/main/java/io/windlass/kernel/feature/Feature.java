@@ -46,6 +46,11 @@ public interface Feature<S> {
     /** Its events, every version that was ever written. */
     List<MessageType<Event<S>>> events();
 
+    /** The oldest {@link io.windlass.kernel.format format} that has any of its events. */
+    default int firstFormat() {
+        return events().stream().mapToInt(MessageType::format).min().orElse(1);
+    }
+
     /**
      * Prefetches the rows that an event will change. Replay calls it for several events before
      * applying them, so that cache misses overlap; rows that those events add do not exist yet. The

@@ -10,7 +10,7 @@ import io.windlass.kernel.rule.Moment;
  *
  * @param cause the command
  */
-@Message(0x0F82)
+@Message(value = 0x0F82, format = 1)
 record FormatRaised(RaiseFormat cause) implements RecordEvent<Formats> {
     @Override
     public void evolve(Formats state, Moment moment) {

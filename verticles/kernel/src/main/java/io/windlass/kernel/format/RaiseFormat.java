@@ -13,7 +13,7 @@ import io.windlass.kernel.rule.Outcome;
  *
  * @param format the format to write from now on
  */
-@Message(0x0F02)
+@Message(value = 0x0F02, format = 1)
 public record RaiseFormat(@Width(2) int format) implements RecordCommand<Formats> {
     static final Answer DONE = Answer.done(out -> {});
 

@@ -90,7 +90,7 @@ final class EventCodec {
         sink.u32At(start, sink.length() - start);
     }
 
-    /** Whether the event {@code type} exists in {@code format}. */
+    /** Whether the newest version of the event {@code type} exists in {@code format}. */
     boolean isIn(int format, int type) {
         return newestFormat <= format || formats.get(type) <= format;
     }
@@ -176,7 +176,7 @@ final class EventCodec {
             Known<?> other = known.put(key, new Known<>(hosted, type));
             Invariant.hold(other == null, "two events have the number " + type.number());
             newest.merge(type.number(), type.version(), Math::max);
-            formats.merge(type.number(), type.format(), Math::min);
+            formats.merge(type.number(), type.format(), Math::max);
             newestFormat = Math.max(newestFormat, type.format());
         }
     }

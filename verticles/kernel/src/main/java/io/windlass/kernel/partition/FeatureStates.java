@@ -24,6 +24,7 @@ final class FeatureStates {
     private final Map<Feature<?>, Hosted<?>> byFeature = new HashMap<>();
     private final Map<Feature<?>, Long> published = new HashMap<>();
     private final List<Hosted<?>> all = new ArrayList<>();
+    private final Optional<WritableFormat> format;
 
     FeatureStates(List<Feature<?>> features, Tables tables) {
         for (Feature<?> feature : features) {
@@ -32,6 +33,12 @@ final class FeatureStates {
             byFeature.put(feature, hosted);
             published.put(feature, 0L);
         }
+        this.format =
+                features.contains(FormatFeature.ONLY)
+                        ? Optional.of(
+                                new WritableFormat(
+                                        of(FormatFeature.ONLY), features, tables.committed()))
+                        : Optional.empty();
     }
 
     static Tables tables(List<Feature<?>> features) {
@@ -55,10 +62,10 @@ final class FeatureStates {
      * The newest format that events may be written in; unlimited if the partition tracks no format
      * or has no other replica.
      */
-    int format(Consensus group) {
-        return byFeature.containsKey(FormatFeature.ONLY) && !group.isAlone()
-                ? of(FormatFeature.ONLY).decided().inUse()
-                : Integer.MAX_VALUE;
+    int format(Consensus group, PartitionObserver observer) {
+        return format.isEmpty() || group.isAlone()
+                ? Integer.MAX_VALUE
+                : format.get().next(observer);
     }
 
     /**
@@ -96,9 +103,10 @@ final class FeatureStates {
         return commands;
     }
 
-    /** Publishes the shared tables that have changed. */
+    /** Publishes the shared tables and the format, if they have changed. */
     void publish(PartitionObserver observer) {
         all.forEach(hosted -> publish(hosted, observer));
+        format.ifPresent(one -> one.publish(observer));
     }
 
     /** The first final file whose sequence is greater than {@code after}. */

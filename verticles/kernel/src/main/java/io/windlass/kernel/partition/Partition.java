@@ -99,8 +99,8 @@ public final class Partition implements Consensus.Listener {
                         this::giveUp,
                         callbacks);
         this.inbox = new Inbox(limits.inboxCommands(), limits.inboxBytes());
-        int bytesMax = reader.settings().eventBytesMax();
-        this.builder = new FrameBuilder(codec, () -> hosts.format(consensus), limits, bytesMax);
+        int bytes = reader.settings().eventBytesMax();
+        builder = new FrameBuilder(codec, () -> hosts.format(consensus, observer), limits, bytes);
         Runnable tickLater = () -> world.partitionLoop().execute(this::tick);
         archivist.whenMoved(inbox::forgetNear);
         this.fetching = new Fetching(tables.ageing().decided(), archivist, tickLater, this::giveUp);

@@ -75,6 +75,14 @@ public interface PartitionObserver {
     /** This replica is not the leader; {@code leader} names the current one, if known. */
     default void following(Optional<String> leader) {}
 
+    /** The partition's committed rows show that every node reads {@code format}. */
+    default void formatInUse(int format) {}
+
+    /** The highest format that any partition of this node has reported; 0 if none is tracked. */
+    default int clusterFormat() {
+        return 0;
+    }
+
     /** A shared table has changed. */
     void published(SharedTable table);
 

@@ -17,6 +17,9 @@ public @interface Message {
     /** The newest version of the layout; see {@link Since}. */
     int version() default 1;
 
-    /** The format that introduced the event, see {@code io.windlass.kernel.format}. */
-    int format() default 1;
+    /**
+     * The format that introduced the newest version, see {@code io.windlass.kernel.format}. A new
+     * message or version has the format that no release reads yet.
+     */
+    int format();
 }

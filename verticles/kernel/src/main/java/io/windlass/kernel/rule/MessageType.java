@@ -8,7 +8,7 @@ import java.util.function.Function;
  *
  * @param number unique across all features, 1 to 65,535, never reused
  * @param version the layout version, from 1; older versions stay readable
- * @param format the format that introduced the event; it is not written until every node reads that
+ * @param format the format that introduced the message; it is refused until every node reads that
  *     format, see {@code io.windlass.kernel.format}
  * @param name the name in messages and streams, for example {@code Transferred}
  * @param reader reads what {@code write} wrote
@@ -16,11 +16,6 @@ import java.util.function.Function;
  */
 public record MessageType<M>(
         int number, int version, int format, String name, Function<Source, ? extends M> reader) {
-    /** Declares a type that exists since the first format. */
-    public MessageType(int number, int version, String name, Function<Source, ? extends M> reader) {
-        this(number, version, 1, name, reader);
-    }
-
     /** Reads a message body. */
     public M read(Source source) {
         return reader.apply(source);

@@ -72,7 +72,7 @@ class RecordMessageTest {
         }
     }
 
-    @Message(value = 9, version = 2)
+    @Message(value = 9, version = 2, format = 1)
     record Everything(
             boolean flag,
             int number,

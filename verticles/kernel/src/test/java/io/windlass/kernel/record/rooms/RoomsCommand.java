@@ -16,7 +16,7 @@ import java.util.Optional;
 /** The commands. Numbers 0x7E01 to 0x7E7F, never reused. */
 sealed interface RoomsCommand extends RecordCommand<Rooms> {
     /** Sets the number and the price of the rooms of a type. */
-    @Message(0x7E01)
+    @Message(value = 0x7E01, format = 1)
     record PutRoom(Room room) implements RoomsCommand {
         @Override
         public Outcome<Rooms> decide(Rooms state, Moment moment) {
@@ -27,7 +27,7 @@ sealed interface RoomsCommand extends RecordCommand<Rooms> {
     }
 
     /** Holds a room for a guest for a limited time. */
-    @Message(0x7E02)
+    @Message(value = 0x7E02, format = 1)
     record Reserve(
             Reservation.Id reservation,
             Reservation.Stay stay,
@@ -78,7 +78,7 @@ sealed interface RoomsCommand extends RecordCommand<Rooms> {
     }
 
     /** Releases a room. */
-    @Message(0x7E03)
+    @Message(value = 0x7E03, format = 1)
     record Cancel(Reservation.Id reservation) implements RoomsCommand {
         @Override
         public Outcome<Rooms> decide(Rooms state, Moment moment) {
@@ -93,7 +93,7 @@ sealed interface RoomsCommand extends RecordCommand<Rooms> {
     }
 
     /** Ends a reservation whose time is over. Sent by the node, and perhaps more than once. */
-    @Message(0x7E04)
+    @Message(value = 0x7E04, format = 1)
     record Expire(Reservation.Id reservation) implements RoomsCommand {
         @Override
         public Outcome<Rooms> decide(Rooms state, Moment moment) {

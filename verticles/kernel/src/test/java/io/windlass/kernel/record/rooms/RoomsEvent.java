@@ -9,7 +9,7 @@ import io.windlass.kernel.rule.Moment;
 /** The events. Numbers 0x7E81 to 0x7EFF, never reused. */
 sealed interface RoomsEvent extends RecordEvent<Rooms> {
     /** The number and the price of a type of room were set. */
-    @Message(0x7E81)
+    @Message(value = 0x7E81, format = 1)
     record RoomPut(RoomsCommand.PutRoom cause) implements RoomsEvent {
         @Override
         public void evolve(Rooms state, Moment moment) {
@@ -23,7 +23,7 @@ sealed interface RoomsEvent extends RecordEvent<Rooms> {
     }
 
     /** A room was reserved for a guest. */
-    @Message(0x7E82)
+    @Message(value = 0x7E82, format = 1)
     record Reserved(RoomsCommand.Reserve cause, long total) implements RoomsEvent {
         @Override
         public void evolve(Rooms state, Moment moment) {
@@ -38,7 +38,7 @@ sealed interface RoomsEvent extends RecordEvent<Rooms> {
     }
 
     /** A reservation was cancelled. */
-    @Message(0x7E83)
+    @Message(value = 0x7E83, format = 1)
     record Cancelled(RoomsCommand.Cancel cause) implements RoomsEvent {
         @Override
         public void evolve(Rooms state, Moment moment) {
@@ -52,7 +52,7 @@ sealed interface RoomsEvent extends RecordEvent<Rooms> {
     }
 
     /** A reservation expired. */
-    @Message(0x7E84)
+    @Message(value = 0x7E84, format = 1)
     record Expired(RoomsCommand.Expire cause) implements RoomsEvent {
         @Override
         public void evolve(Rooms state, Moment moment) {
