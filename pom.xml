@@ -29,18 +29,45 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- scripts/test sets another name for its second JDK, so that two lanes never share classes. -->
+    <!-- The scripts and the profile fast set other names, so that two builds never share classes. -->
     <target.name>target</target.name>
     <!-- Nodes of integration tests start with cheap options: see ShortLived. -->
     <windlass.shortLived>true</windlass.shortLived>
 
+    <!-- On two processors the optimizing compiler costs unit tests more time than it saves them. -->
+    <unit.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m</unit.jvm>
+    <!-- The unit tests that run on a second JDK as well. -->
+    <second.jdk.tests>**/edge/disk/*Test,**/edge/hosting/*Test,**/edge/listener/*Test,**/edge/client/*Test,*TlsTest,PeerNetworkTest,HttpConnectionTest,StreamTest,MetricsTest,FileLimitTest,EventLoopsTest</second.jdk.tests>
+
+    <!-- Which tests run and for how long at most; scripts/test replaces these values. -->
+    <unit.excludedTags>long</unit.excludedTags>
+    <it.tags/>
+    <it.excludedTags>long</it.excludedTags>
+    <it.forks>3</it.forks>
+    <!-- Whether tests with @Execution(CONCURRENT) run side by side within a class. -->
+    <it.parallel>false</it.parallel>
+    <test.timeout.seconds>600</test.timeout.seconds>
+    <!-- A test runs on a thread of its own, so that it fails in time even if it ignores interrupts. -->
+    <junit.configuration>
+      junit.jupiter.execution.timeout.default=${test.timeout.seconds}
+      junit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD
+      junit.jupiter.execution.timeout.threaddump.enabled=true
+      junit.jupiter.extensions.autodetection.enabled=true
+      junit.jupiter.extensions.autodetection.include=io.windlass.*
+      junit.jupiter.execution.parallel.enabled=${it.parallel}
+      junit.jupiter.execution.parallel.config.strategy=fixed
+      junit.jupiter.execution.parallel.config.fixed.parallelism=${it.forks}
+    </junit.configuration>
+
     <!-- What only the default build checks; the profiles below replace these values. -->
     <javac.werror>-Werror</javac.werror>
     <javac.errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -XepOpt:Immutable:KnownImmutable=io.windlass.kernel.answer.Rejection$Terms</javac.errorprone>
+    <conf>${maven.multiModuleProjectDirectory}/conf</conf>
     <jvm.options>jvm-17.options</jvm.options>
 
     <aircompressor.version>2.0.3</aircompressor.version>
     <archunit.version>1.4.1</archunit.version>
+    <awaitility.version>4.3.0</awaitility.version>
     <chronicle.version>2026.4</chronicle.version>
     <chartjs.version>4.4.3</chartjs.version>
     <commonmark.version>0.33.0</commonmark.version>
@@ -295,6 +322,11 @@
 
       <!-- Tests -->
       <dependency>
+        <groupId>org.awaitility</groupId>
+        <artifactId>awaitility</artifactId>
+        <version>${awaitility.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.code-intelligence</groupId>
         <artifactId>jazzer-junit</artifactId>
         <version>${jazzer.version}</version>
@@ -311,6 +343,11 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -377,7 +414,11 @@
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>
             </includes>
-            <argLine>-ea "@${maven.multiModuleProjectDirectory}/conf/${jvm.options}"</argLine>
+            <excludedGroups>${unit.excludedTags}</excludedGroups>
+            <argLine>-ea ${unit.jvm} "@${conf}/${jvm.options}"</argLine>
+            <properties>
+              <configurationParameters>${junit.configuration}</configurationParameters>
+            </properties>
           </configuration>
         </plugin>
         <plugin>
@@ -386,7 +427,13 @@
           <version>3.5.4</version>
           <configuration>
             <!-- These tests mostly wait for servers, which need the processors more than a compiler. -->
-            <argLine>-ea -XX:TieredStopAtLevel=1 "@${maven.multiModuleProjectDirectory}/conf/${jvm.options}"</argLine>
+            <argLine>-ea -XX:TieredStopAtLevel=1 "@${conf}/${jvm.options}"</argLine>
+            <forkCount>${it.forks}</forkCount>
+            <groups>${it.tags}</groups>
+            <excludedGroups>${it.excludedTags}</excludedGroups>
+            <properties>
+              <configurationParameters>${junit.configuration}</configurationParameters>
+            </properties>
             <systemPropertyVariables>
               <windlass.shortLived>${windlass.shortLived}</windlass.shortLived>
             </systemPropertyVariables>
@@ -451,7 +498,61 @@
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
-    <!-- The second lane: a newer compiler has newer warnings, and the checkers are for JDK 17. -->
+    <!-- -Dsecond.jdk=HOME runs the same classes on a newer JVM too: the tests of what it may change, which
+         are its options, mapped files, sockets, and the libraries that look into it. -->
+    <profile>
+      <id>second-jdk</id>
+      <activation>
+        <property>
+          <name>second.jdk</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>second-jdk</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <jvm>${second.jdk}/bin/java</jvm>
+                  <argLine>-ea ${unit.jvm} "@${conf}/jvm-25.options"</argLine>
+                  <test>${second.jdk.tests}</test>
+                  <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+                  <reportsDirectory>${project.build.directory}/surefire-second-jdk-reports</reportsDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>second-jdk</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <jvm>${second.jdk}/bin/java</jvm>
+                  <argLine>-ea -XX:TieredStopAtLevel=1 "@${conf}/jvm-25.options"</argLine>
+                  <test>RestartIT,WalletIT,BinaryIT,ClientIT,BackupIT,PackageIT,MetricsIT</test>
+                  <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+                  <reportsDirectory>${project.build.directory}/failsafe-second-jdk-reports</reportsDirectory>
+                  <summaryFile>${project.build.directory}/failsafe-second-jdk-reports/summary.xml</summaryFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- A build on a newer JDK: its compiler has newer warnings, and the checkers are for JDK 17. -->
     <profile>
       <id>jdk-24</id>
       <activation>

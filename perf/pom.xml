@@ -14,6 +14,11 @@
   <artifactId>windlass-perf</artifactId>
   <name>Windlass perf</name>
 
+  <properties>
+    <!-- The pages of the manual are tests of one class. -->
+    <it.parallel>true</it.parallel>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.windlass</groupId>

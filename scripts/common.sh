@@ -29,8 +29,9 @@ need() {
     say "$1 is missing, installing the package $2"
     local sudo=
     [[ $EUID -eq 0 ]] || sudo=sudo
-    { $sudo apt-get update -q && $sudo apt-get install -qy "$2"; } >&2 \
+    { ${packages_listed:-false} || $sudo apt-get update -q && $sudo apt-get install -qy "$2"; } >&2 \
         || die "cannot install $2: please install $1 and start again"
+    packages_listed=true
 }
 
 # java_major HOME: the major version of the JDK there, nothing if there is no JDK.

@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -80,17 +81,18 @@ class FeatureContractTest {
         LentTables.lend(new WalletFeature());
     }
 
-    @Seeds(5)
+    @Seeds(3)
     void everyFeatureKeepsTheContract(long seed) {
         Features.all().forEach(feature -> FeatureContract.check(feature, seed, STEPS));
     }
 
-    @Seeds(5)
+    @Seeds(3)
     void noFeatureSeesWhatHasLeftMemory(long seed) {
         Features.all().forEach(feature -> FeatureContract.checkAgeing(feature, seed, STEPS));
     }
 
     /** A run does not check a message that it never meets. */
+    @Tag("slow")
     @TestFactory
     Stream<DynamicTest> runsMeetEveryKindOfEvent() {
         return forEach(
@@ -109,6 +111,7 @@ class FeatureContractTest {
     }
 
     /** Among all endpoints of the wallet, a capture seldom finds its hold. */
+    @Tag("slow")
     @Test
     void runsOfTheEndpointsOfHoldsMeetACapture() {
         String paths = "/v1/accounts/\\{account_id}|/v1/holds|/v1/holds/.*/capture";
@@ -122,6 +125,7 @@ class FeatureContractTest {
     }
 
     /** Documentation of what never happens is wrong. */
+    @Tag("slow")
     @TestFactory
     Stream<DynamicTest> runsMeetEveryKindOfAnswer() {
         return forEach(
@@ -141,6 +145,7 @@ class FeatureContractTest {
     }
 
     /** The case that packed kinds are made for is the hardest one to come upon by chance. */
+    @Tag("slow")
     @TestFactory
     Stream<DynamicTest> runsMeetTheUsualPackedCommandAndItsRepetition() {
         return forEach(

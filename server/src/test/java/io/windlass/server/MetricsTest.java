@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
+import io.windlass.base.client.Await;
 import io.windlass.base.client.FreePort;
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.server.it.Client;
@@ -74,9 +75,10 @@ class MetricsTest {
         Client client = new Client(URI.create("http://127.0.0.1:" + ports.get(0).result()));
         client.get("/v1/accounts/nobody").expect(404);
         System.gc();
-        do {
-            scraped = client.get("/metrics").expect(200).body();
-        } while (!scraped.contains("jvm_gc_pause_seconds") || !scraped.contains(READY));
+        scraped =
+                Await.until(
+                        () -> client.get("/metrics").expect(200).body(),
+                        text -> text.contains("jvm_gc_pause_seconds") && text.contains(READY));
     }
 
     @AfterAll

@@ -3,6 +3,7 @@ package io.windlass.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.server.it.Bodies;
 import io.windlass.server.it.Client;
 import io.windlass.server.it.Got;
@@ -15,11 +16,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A partition that fails starts again from its log, and the others answer all the time. */
+@Tag("slow")
 class PartitionRestartTest {
     private static final String BOARDS = "/v1/leaderboards";
     private static final String SCORES = "/v1/leaderboards/chess/scores";
@@ -39,7 +41,7 @@ class PartitionRestartTest {
             // when the partition of the leaderboards fails over a score that has committed
             node.live.blow(1);
             CompletableFuture<Got> late = http.startPost(SCORES, report("ben", 7));
-            await(() -> !isReady(http));
+            Await.until(() -> !isReady(http));
             // then it says so while transfers go on
             Got health = http.get("/health/ready").expect(503);
             assertTrue(health.at("/detail").contains("partition " + LIVE), health.body());
@@ -59,7 +61,7 @@ class PartitionRestartTest {
             assertEquals(1, meter(http, "windlass_partition_running", LIVE));
             assertEquals(0, meter(http, "windlass_partition_failures_total", MONEY));
             // and nothing keeps the tables of the failed run in memory
-            await(() -> node.live.states() == states);
+            Await.until(() -> node.live.states() == states);
         }
     }
 
@@ -81,7 +83,7 @@ class PartitionRestartTest {
             assertTrue(failure.contains("the fuse has blown"), info.body());
             // when the cause is gone
             node.live.blow(0);
-            await(() -> isReady(http));
+            Await.until(() -> isReady(http));
             score(http, "carl", 9).expect(200).has("/score", "9");
         }
     }
@@ -98,7 +100,7 @@ class PartitionRestartTest {
             assertTrue(health.at("/detail").contains("partition " + MONEY), health.body());
             score(http, "anna", 2).expect(200).has("/score", "7");
             node.money.blow(0);
-            await(() -> isReady(http));
+            Await.until(() -> isReady(http));
             transfer(http, "t-1").expect(200).has("/to_balance", "2.00");
         }
     }
@@ -113,7 +115,7 @@ class PartitionRestartTest {
             Path aside = Files.move(groups, directory.resolve("aside"));
             Files.createDirectory(groups);
             CompletableFuture<Got> opened = http.startPost(BOARDS, "{\"id\":\"chess\"}");
-            await(() -> http.get("/v1/info").at("/groups/1/name").equals("live"));
+            Await.until(() -> http.get("/v1/info").at("/groups/1/name").equals("live"));
             transfer(http, "t-1").expect(200);
             // when it can be written again
             Files.delete(groups);
@@ -128,7 +130,7 @@ class PartitionRestartTest {
         try {
             List<Client> clients = nodes.stream().map(FusedNode::client).toList();
             fund(clients.get(0));
-            await(() -> leader(clients) >= 0);
+            Await.until(() -> leader(clients) >= 0);
             int leader = leader(clients);
             Client failing = clients.get(leader);
             Client other = clients.get((leader + 1) % 3);
@@ -137,7 +139,7 @@ class PartitionRestartTest {
             transfer(other, "t-1").expect(200);
             // then the others go on, and its replica catches up
             transfer(other, "t-2").expect(200).has("/to_balance", "3.00");
-            await(() -> isReady(failing));
+            Await.until(() -> isReady(failing));
             assertEquals(1, meter(failing, "windlass_partition_failures_total", MONEY));
             failing.get("/v1/accounts/alice/balance?consistency=strong")
                     .expect(200)
@@ -206,12 +208,5 @@ class PartitionRestartTest {
                 .mapToDouble(line -> Double.parseDouble(line.substring(start.length())))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < end, "waited in vain");
-        }
     }
 }

@@ -1,10 +1,10 @@
 package io.windlass.edge.routing;
 
-import static io.windlass.edge.routing.LeaderChangeTest.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.edge.binary.TransferResult;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.server.it.Bodies;
@@ -51,7 +51,7 @@ class AcrossNodesTest {
         String body = Bodies.transfer(FIRST, SECOND, "4.00", "t");
         cluster.peers.muffle("a");
         CompletableFuture<Got> lost = at("b").startPost(TRANSFERS, body);
-        await(() -> cluster.peers.muffled() == 1);
+        Await.until(() -> cluster.peers.muffled() == 1);
 
         Got polled = find("c").has("/status", "SUCCEEDED");
         cluster.group(1).lead("c");
@@ -79,7 +79,7 @@ class AcrossNodesTest {
         account(FIRST).has("/held", "4.00");
         cluster.node("a").raiseFormat(2);
 
-        await(() -> find("b").at("/status").equals("SUCCEEDED"));
+        Await.until(() -> find("b").at("/status").equals("SUCCEEDED"));
         at("b").post(TRANSFERS, back).expect(200).has("/from_balance", "3.00");
     }
 
@@ -90,14 +90,14 @@ class AcrossNodesTest {
         cluster.group(2).lead("c");
         cluster.peers.garble("c", true);
         begin();
-        await(() -> cluster.peers.calls() > 3);
+        Await.until(() -> cluster.peers.calls() > 3);
         cluster.peers.garble("c", false);
-        await(() -> cluster.peers.calls() > 6);
+        Await.until(() -> cluster.peers.calls() > 6);
         at("a").get("/v1/audit/in-transit").has("/total", "1").has("/rows/0/to_partition", "2");
 
         cluster.node("c").raiseFormat(2);
 
-        await(() -> at("a").get("/v1/audit/in-transit").at("/total").equals("0"));
+        Await.until(() -> at("a").get("/v1/audit/in-transit").at("/total").equals("0"));
         account(SECOND).has("/posted", "4.00");
     }
 
@@ -114,7 +114,7 @@ class AcrossNodesTest {
         Got first = at("c").post(TRANSFERS, body).expect(200);
 
         CompletableFuture<Got> again = at("b").startPost(TRANSFERS, body);
-        await(() -> cluster.group(2).isAsking("b"));
+        Await.until(() -> cluster.group(2).isAsking("b"));
         cluster.group(1).catchUp("b");
         cluster.group(2).catchUp("b");
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.server.it.Bodies;
 import io.windlass.server.it.Got;
 import io.windlass.server.it.Purse;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ class LeaderChangeTest {
             cluster.group(1).stick();
             CompletableFuture<Got> byFollower = start(cluster, "b", "t-1", "1.00");
             CompletableFuture<Got> byLeader = start(cluster, "a", "t-2", "2.00");
-            await(() -> cluster.group(1).stuck() == 2);
+            Await.until(() -> cluster.group(1).stuck() == 2);
             // when
             cluster.group(1).lead("c");
             // then
@@ -49,7 +49,7 @@ class LeaderChangeTest {
             // given a leader that executes and cannot say so
             cluster.peers.muffle("a");
             CompletableFuture<Got> transfer = start(cluster, "b", "t-1", "1.00");
-            await(() -> balance(cluster, "a").equals("11.00"));
+            Await.until(() -> balance(cluster, "a").equals("11.00"));
             assertFalse(transfer.isDone());
             // when
             cluster.group(1).lead("c");
@@ -67,12 +67,12 @@ class LeaderChangeTest {
             cluster.peers.muffle("a");
             int before = cluster.peers.calls();
             CompletableFuture<Got> transfer = start(cluster, "b", "t-1", "1.00");
-            await(() -> balance(cluster, "a").equals("11.00"));
+            Await.until(() -> balance(cluster, "a").equals("11.00"));
             group.block("a");
             group.block("c");
             group.lead("c");
             // when the successor has refused the transfer and has named the silent leader
-            await(() -> cluster.peers.calls() > before + 3);
+            Await.until(() -> cluster.peers.calls() > before + 3);
             group.wake("c");
             group.lead("c");
             // then
@@ -91,7 +91,7 @@ class LeaderChangeTest {
                             .startPost(
                                     "/v1/accounts/alice/freeze",
                                     "{\"direction\":\"debit\",\"reason\":\"lost\"}");
-            await(() -> cluster.peers.muffled() == 1);
+            Await.until(() -> cluster.peers.muffled() == 1);
             // when
             cluster.group(1).lead("c");
             cluster.peers.cut("a");
@@ -157,7 +157,7 @@ class LeaderChangeTest {
                     cluster.node("a")
                             .client()
                             .startPost(bob + "/freeze", "{\"direction\":\"debit\"}");
-            await(() -> group.isAsking("a") || freeze.isDone());
+            Await.until(() -> group.isAsking("a") || freeze.isDone());
             group.wake("a");
             // then
             freeze.join().expect(200);
@@ -192,7 +192,7 @@ class LeaderChangeTest {
                             .collect(Collectors.joining(","));
             CompletableFuture<Got> batch =
                     cluster.node("a").client().startPost(BATCH, "{\"transfers\":[" + items + "]}");
-            await(() -> cluster.group(1).stuck() > 0);
+            Await.until(() -> cluster.group(1).stuck() > 0);
             // when
             Got refused = start(cluster, "b", "t-1", "1.00").join();
             // then
@@ -210,7 +210,7 @@ class LeaderChangeTest {
             cluster.group(1).stick();
             CompletableFuture<Got> byLeader = start(cluster, "a", "t-1", "1.00");
             CompletableFuture<Got> byFollower = start(cluster, "b", "t-2", "1.00");
-            await(() -> cluster.group(1).stuck() == 2);
+            Await.until(() -> cluster.group(1).stuck() == 2);
             // when
             cluster.group(1).loseLeader();
             // then
@@ -252,7 +252,7 @@ class LeaderChangeTest {
                                             purse,
                                             new Order(1, "bank", "alice", 100),
                                             new Order(2, "bank", "alice", 100)));
-            await(() -> cluster.group(1).stuck() == 3);
+            Await.until(() -> cluster.group(1).stuck() == 3);
             // when
             cluster.group(1).lead("b");
             // then
@@ -294,13 +294,5 @@ class LeaderChangeTest {
     private static String balance(JoinedCluster cluster, String node) {
         String path = "/v1/accounts/alice/balance?consistency=strong";
         return cluster.node(node).client().get(path).expect(200).at("/posted");
-    }
-
-    static void await(BooleanSupplier condition) {
-        long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - start < 20_000_000_000L, "waited in vain");
-            Thread.onSpinWait();
-        }
     }
 }

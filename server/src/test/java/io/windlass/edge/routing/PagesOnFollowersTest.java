@@ -1,8 +1,8 @@
 package io.windlass.edge.routing;
 
-import static io.windlass.edge.routing.LeaderChangeTest.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.server.it.Client;
 import io.windlass.server.it.Got;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ class PagesOnFollowersTest {
             String path = url.substring(url.indexOf("/sandbox/"));
             CompletableFuture<Got> page =
                     cluster.node("b").client().startGet(path, "Accept", "text/html");
-            await(() -> group.isAsking("b") || page.isDone());
+            Await.until(() -> group.isAsking("b") || page.isDone());
             group.catchUp("b");
             // then
             assertTrue(page.join().expect(200).body().contains("30.00"));

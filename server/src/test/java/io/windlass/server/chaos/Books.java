@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
  * <p>If every position up to the newest one appears in an answer, no event was lost or duplicated.
  */
 final class Books {
-    private static final long PATIENCE_NANOS = 30_000_000_000L;
 
     /** The first event of a partition is the list of currencies. */
     private static final int GENESIS_EVENTS = 1;
@@ -48,20 +47,10 @@ final class Books {
             find(Kind.LOST, before.order().id(), order.id() + " has its position now");
         }
         entries.add(entry);
-        notifyAll();
         if (entry.isDone()) {
             balances.merge(order.from(), -order.cents(), Long::sum);
             balances.merge(order.to(), order.cents(), Long::sum);
         }
-    }
-
-    /** Waits until {@code count} orders are answered; false on timeout. */
-    synchronized boolean awaitSize(int count) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (entries.size() < count && System.nanoTime() < end) {
-            wait(1_000);
-        }
-        return entries.size() >= count;
     }
 
     /** The number of orders that have their answer. */

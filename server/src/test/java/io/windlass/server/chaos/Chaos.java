@@ -1,5 +1,8 @@
 package io.windlass.server.chaos;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import io.windlass.base.client.Await;
 import io.windlass.server.chaos.Finding.Kind;
 import io.windlass.server.it.Bodies;
 import io.windlass.server.it.Client;
@@ -158,10 +161,13 @@ final class Chaos {
         }
     }
 
-    private void awaitAnswers(int count, List<Future<Order>> clients) throws InterruptedException {
-        boolean enough = books.awaitSize(count);
-        if (!enough || clients.stream().anyMatch(Future::isDone)) {
-            throw new AssertionError("a client got no answer from a living server");
+    private void awaitAnswers(int count, List<Future<Order>> clients) {
+        Await.until(books::size, answered -> answered >= count);
+        for (Future<Order> client : clients) {
+            if (client.isDone()) {
+                Order open = assertDoesNotThrow(() -> client.get());
+                throw new AssertionError("a living server did not answer " + open);
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package io.windlass.server.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.server.it.Client;
 import io.windlass.server.it.Got;
 import io.windlass.server.it.Launch;
@@ -21,7 +22,6 @@ class FullDiskIT {
     private static final int MEBIBYTES = 9;
     private static final int BALLAST_MEBIBYTES = 3;
     private static final int SENT_AGAIN = 50;
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
 
     @TempDir private Path mount;
 
@@ -80,11 +80,10 @@ class FullDiskIT {
     }
 
     private void writesAgain(RunningServer server, List<Order> refused) {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        Got got = salaries.pay(server.client(), refused.get(0));
-        while (got.status() == 507 && System.nanoTime() < end) {
-            got = salaries.pay(server.client(), refused.get(0));
-        }
+        Got got =
+                Await.until(
+                        () -> salaries.pay(server.client(), refused.get(0)),
+                        answer -> answer.status() != 507);
         got.expect(200);
         for (Order order : refused.subList(0, Math.min(SENT_AGAIN, refused.size()))) {
             salaries.pay(server.client(), order).expect(200);

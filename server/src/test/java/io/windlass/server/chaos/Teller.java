@@ -28,7 +28,9 @@ import java.util.function.Supplier;
  * Both ports must give exactly the same answer to an order.
  */
 final class Teller implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    /** Never reached: after a kill, {@link #close} ends the requests that are open. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
     private static final int INSUFFICIENT_FUNDS = 1_032;
     private static final int SCALE = 2;
     private static final int UUID_CHARS = 36;

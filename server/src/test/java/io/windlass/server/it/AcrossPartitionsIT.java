@@ -3,6 +3,7 @@ package io.windlass.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +19,6 @@ class AcrossPartitionsIT {
     private static final String SETTLED = "SETTLED";
     private static final int CYCLES = 3;
     private static final int EACH = 60;
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
 
     @TempDir private Path data;
 
@@ -126,10 +126,7 @@ class AcrossPartitionsIT {
 
     /** Fails unless all transfers end soon and the books are even. */
     private static void rest(Client http) {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (!http.get("/v1/audit/in-transit").expect(200).at("/total").equals("0")) {
-            assertTrue(System.nanoTime() < end, () -> http.get("/v1/audit/in-transit").body());
-        }
+        Await.untilAsserted(() -> http.get("/v1/audit/in-transit").expect(200).has("/total", "0"));
         http.get("/v1/audit/trial-balance").expect(200).has("/balanced", "true");
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.windlass.base.client.Await;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -42,14 +43,9 @@ class AlertsIT {
 
     /** A kill between a delivery and its entry in the log would repeat the mail. */
     private static void awaitLoggedDeliveries(Client http) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (http.get("/v1/alert-entries/0")
-                .expect(200)
-                .json()
-                .findValuesAsText("kind")
-                .contains("message")) {
-            assertTrue(System.nanoTime() - end < 0, "a delivery was never logged");
-        }
+        Await.until(
+                () -> http.get("/v1/alert-entries/0").expect(200).json().findValuesAsText("kind"),
+                kinds -> !kinds.contains("message"));
     }
 
     @Test

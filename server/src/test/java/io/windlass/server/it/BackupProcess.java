@@ -42,8 +42,7 @@ record BackupProcess(int exit, String output, String errors) {
     private static BackupProcess run(String main, List<String> before, String... arguments)
             throws Exception {
         List<String> command = new ArrayList<>(before);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add("@" + Project.jvmOptions());
+        command.addAll(ShortLived.jdk("java", List.of("@" + Project.jvmOptions())));
         command.addAll(Program.options());
         command.add("-Dlogback.configurationFile=conf/logging.xml");
         command.add(main);

@@ -13,11 +13,18 @@ import java.util.concurrent.CompletableFuture;
  * Speaks HTTP/1.1 to one server.
  *
  * @param base its address
+ * @param http carries the requests, and decides which certificates are trusted
+ * @param key the API key of every request; empty for none
  */
-public record Client(URI base) {
+public record Client(URI base, HttpClient http, String key) {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    /** A client without TLS and without a key. */
+    public Client(URI base) {
+        this(base, HTTP, "");
+    }
 
     /** Sends a request with the given HTTP client and reads the whole answer. */
     public static Got send(HttpClient http, HttpRequest request)
@@ -44,6 +51,13 @@ public record Client(URI base) {
         return mustSend(json(path, "POST", body));
     }
 
+    /** Sends POST with a JSON body and a header. */
+    public Got post(String path, String body, String header, String value) {
+        HttpRequest plain = json(path, "POST", body);
+        return mustSend(
+                HttpRequest.newBuilder(plain, (name, old) -> true).header(header, value).build());
+    }
+
     /** Sends DELETE. */
     public Got delete(String path) {
         return mustSend(request(path).DELETE().build());
@@ -61,7 +75,7 @@ public record Client(URI base) {
     /** Sends POST; the server may die before it answers. */
     public Got tryPost(String path, String body) throws IOException {
         try {
-            return send(HTTP, json(path, "POST", body));
+            return send(http, json(path, "POST", body));
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
@@ -77,13 +91,13 @@ public record Client(URI base) {
         return start(request(path).header(header, value).GET().build());
     }
 
-    private static CompletableFuture<Got> start(HttpRequest request) {
-        return HTTP.sendAsync(request, BodyHandlers.ofInputStream()).thenApply(Got::of);
+    private CompletableFuture<Got> start(HttpRequest request) {
+        return http.sendAsync(request, BodyHandlers.ofInputStream()).thenApply(Got::of);
     }
 
     private Got mustSend(HttpRequest request) {
         try {
-            return send(HTTP, request);
+            return send(http, request);
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(request + " got no answer", e);
         }
@@ -97,6 +111,7 @@ public record Client(URI base) {
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(base.resolve(path)).timeout(PATIENCE);
+        HttpRequest.Builder request = HttpRequest.newBuilder(base.resolve(path)).timeout(PATIENCE);
+        return key.isEmpty() ? request : request.header("Authorization", "Bearer " + key);
     }
 }

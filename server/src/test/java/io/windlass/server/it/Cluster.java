@@ -1,13 +1,12 @@
 package io.windlass.server.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.base.client.Await;
+import io.windlass.base.client.PortBlock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -23,18 +21,13 @@ import java.util.stream.IntStream;
 public final class Cluster implements AutoCloseable {
     private static final int NODES = 3;
 
-    /** Below the ephemeral port range. */
-    private static final int BASE_MIN = 20_000;
-
-    private static final int BASE_MAX = 32_000;
-    private static final int PORTS = 440;
     private static final int SCRIPT_SECONDS = 400;
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
     private static final Pattern LEADS = Pattern.compile(" 1 +leading ");
 
     private final Path directory;
     private final Map<String, String> settings = new HashMap<>();
-    private final int base = freeBase();
+    private final PortBlock ports = PortBlock.take();
+    private final int base = ports.first();
 
     /** Prepares a cluster without starting it; all its files go into {@code directory}. */
     public Cluster(Path directory) {
@@ -59,10 +52,6 @@ public final class Cluster implements AutoCloseable {
         builder.command().add(Project.root().resolve("scripts/cluster").toString());
         builder.command().addAll(List.of(arguments));
         environment(builder.environment());
-        if (ShortLived.IS_ON) {
-            ShortLived.useSmallSegments(builder.environment());
-            builder.environment().putIfAbsent("JDK_JAVA_OPTIONS", ShortLived.QUICK_COMPILER);
-        }
         Process process = builder.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(exit, process.onExit().join().exitValue(), output);
@@ -77,6 +66,7 @@ public final class Cluster implements AutoCloseable {
         variables.put("WINDLASS_CLUSTER_HTTP_BASE", Integer.toString(base));
         variables.put("WINDLASS_CLUSTER_TARGET", Program.target());
         variables.putAll(settings);
+        ShortLived.applyToScripts(variables);
     }
 
     /** The numbers of all nodes. */
@@ -96,29 +86,23 @@ public final class Cluster implements AutoCloseable {
 
     /** Waits until a node reports itself as the leader of partition 1; returns its number. */
     public int leader() throws IOException {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (System.nanoTime() < end) {
-            for (String line : run("status").lines().toList()) {
-                if (LEADS.matcher(line).find()) {
-                    return Character.digit(line.charAt(0), 10);
-                }
-            }
-        }
-        throw new AssertionError("nobody leads partition 1:\n" + run("status"));
+        String status = Await.until(() -> run("status"), text -> LEADS.matcher(text).find());
+        return Character.digit(
+                status.lines().filter(LEADS.asPredicate()).findFirst().orElseThrow().charAt(0), 10);
     }
 
     /** Waits until {@code node} knows a leader of a partition; during a handover it knows none. */
     int leader(int node, int partition) {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (true) {
-            JsonNode info = client(node).get("/v1/info").expect(200).json();
-            for (JsonNode one : info.path("partitions")) {
-                if (one.path("partition").asInt() == partition && one.path("leader").asInt() > 0) {
-                    return one.path("leader").asInt();
-                }
+        return Await.until(() -> knownLeader(node, partition), leader -> leader > 0);
+    }
+
+    private int knownLeader(int node, int partition) {
+        for (JsonNode one : client(node).get("/v1/info").expect(200).json().path("partitions")) {
+            if (one.path("partition").asInt() == partition) {
+                return one.path("leader").asInt();
             }
-            assertTrue(System.nanoTime() < end, () -> "no leader of " + partition + ": " + info);
         }
+        return 0;
     }
 
     /** Whether a node's process is alive, and its id has not been reused by another process. */
@@ -153,28 +137,16 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
+    /** Gives the ports back without stopping anything, as for a cluster that never started. */
+    void releasePorts() {
+        ports.close();
+    }
+
     /** Leaves no process behind, whatever the test has done to them. */
     @Override
     public void close() throws IOException {
-        run("stop");
-    }
-
-    private static int freeBase() {
-        return IntStream.generate(() -> ThreadLocalRandom.current().nextInt(BASE_MIN, BASE_MAX))
-                .filter(Cluster::isFree)
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static boolean isFree(int base) {
-        return IntStream.range(base, base + PORTS).allMatch(Cluster::isFreePort);
-    }
-
-    private static boolean isFreePort(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException taken) {
-            return false;
+        try (ports) {
+            run("stop");
         }
     }
 }

@@ -3,10 +3,10 @@ package io.windlass.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,6 @@ class ClusterHistoryIT {
     private static final String ARCHIVED = "archive/partitions/1" + FIRST + "z";
     private static final String PAST = "/v1/accounts/alice/explain?at_position=1:1000";
     private static final String OLDEST = TOPIC + "/partitions/0/messages?limit=1&offset=earliest";
-    private static final long PATIENCE_NANOS = 90_000_000_000L;
 
     @TempDir private Path directory;
 
@@ -45,8 +44,8 @@ class ClusterHistoryIT {
             assertEquals(past, cluster.client(2).get(PAST).expect(200).body());
             for (int node : cluster.nodes()) {
                 Path data = cluster.data(node);
-                await(cluster, () -> !Files.exists(data.resolve("partitions/1" + FIRST)));
-                await(cluster, () -> !Files.exists(data.resolve("partitions/2001" + FIRST)));
+                Await.until(() -> !Files.exists(data.resolve("partitions/1" + FIRST)));
+                Await.until(() -> !Files.exists(data.resolve("partitions/2001" + FIRST)));
             }
             verify(cluster.data(2)).done();
 
@@ -58,7 +57,7 @@ class ClusterHistoryIT {
             Client fresh = cluster.client(3);
             assertEquals(past, fresh.get(PAST).expect(200).body());
             String oldest = cluster.client(1).get(OLDEST).expect(200).at("/messages/0/value");
-            await(cluster, () -> oldest.equals(fresh.get(OLDEST).at("/messages/0/value")));
+            Await.until(() -> oldest.equals(fresh.get(OLDEST).at("/messages/0/value")));
             assertTrue(Files.readString(directory.resolve("3.log")).contains("copied the state"));
             assertTrue(Files.exists(cluster.data(1).resolve(ARCHIVED)));
         }
@@ -87,13 +86,5 @@ class ClusterHistoryIT {
         byte[] bytes = Files.readAllBytes(file);
         bytes[100_000] ^= 1;
         Files.write(file, bytes);
-    }
-
-    private static void await(Cluster cluster, BooleanSupplier condition) throws IOException {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (!condition.getAsBoolean()) {
-            String status = cluster.run("status");
-            assertTrue(System.nanoTime() < end, status);
-        }
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three processes: money moves through each of them, and goes on when the leader is killed. */
 class ClusterIT {
     private static final List<Integer> NODES = List.of(1, 2, 3);
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
     private static final int TRANSFERS = 30;
     private static final String STRONG = "?consistency=strong";
 
@@ -53,20 +53,15 @@ class ClusterIT {
             assertTrue(cluster.run("start").contains("node 1 is running already"));
             // given the preferred leader, so that no automatic handover is pending
             int first = 1;
-            long end = System.nanoTime() + PATIENCE_NANOS;
-            while (cluster.leader(first, 1) != first) {
-                assertTrue(System.nanoTime() < end, "node 1 does not get its partition");
-            }
+            Await.until(() -> cluster.leader(first, 1), leader -> leader == first);
             String told = cluster.run("handover");
             int second = cluster.leader(first, 1);
             assertEquals("partition 1 is led by node " + second, told.strip());
             assertFalse(first == second, told);
             // and everybody knows the new term, though nothing was written in it
-            while (terms(cluster).size() > 1) {
-                assertTrue(System.nanoTime() < end, () -> "in terms " + terms(cluster));
-            }
+            Await.until(() -> terms(cluster), terms -> terms.size() <= 1);
             for (int node : NODES) {
-                cluster.client(node).post("/v1/cluster/format", "").expect(200).has("/format", "2");
+                cluster.client(node).post("/v1/cluster/format", "").expect(200).has("/format", "3");
             }
             cluster.run("restart", Integer.toString(second));
             assertFalse(cluster.leader(first, 1) == second);
@@ -82,10 +77,7 @@ class ClusterIT {
             cluster.run("kill", "2");
             cluster.run("restart", "2");
             // then it has it again soon
-            long end = System.nanoTime() + PATIENCE_NANOS;
-            while (!leaders(cluster).equals(List.of("1", "2", "3"))) {
-                assertTrue(System.nanoTime() < end, () -> "led by " + leaders(cluster));
-            }
+            Await.until(() -> leaders(cluster), List.of("1", "2", "3")::equals);
         }
     }
 

@@ -154,7 +154,8 @@ class FriendsIT {
         assertTrue(metrics.matches("(?s).*\nwindlass_live_messages_total [1-9].*"), metrics);
         assertTrue(metrics.contains("windlass_history_locations_total{result=\"kept\"}"), metrics);
         assertTrue(metrics.contains("table=\"friendships\""), metrics);
-        assertTrue(metrics.contains("{partition=\"1001\",type=\"FormatRaised\"} 1.0"), metrics);
+        assertTrue(metrics.matches("(?s).*\"1001\",type=\"Befriended\"} [1-9].*"), metrics);
+        assertTrue(metrics.contains("{partition=\"1001\",type=\"FormatRaised\"}"), metrics);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.windlass.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Locations of users are in a Redis as well, where other programs read and write them. */
 class FriendsRedisIT {
     private static final String FRIENDS = "/v1/users/ann/friends/ben";
-    private static final int LOOKS_MAX = 3_000;
 
     /** Asks how often Redis had no room; without spaces, which would part its words. */
     private static final String REFUSALS =
@@ -56,7 +56,7 @@ class FriendsRedisIT {
                 // and what it refuses comes again
                 redis.send("CONFIG SET maxmemory 1");
                 ben.moveTo(37.54, 127);
-                await(redis, () -> !redis.send(REFUSALS).equals("$-1"));
+                Await.until(() -> !redis.send(REFUSALS).equals("$-1"));
                 redis.send("CONFIG SET maxmemory 0");
                 awaitPlace(redis, "friends:ben", "\"latitude\":37.54,");
             }
@@ -98,22 +98,10 @@ class FriendsRedisIT {
     /** Publishes until somebody listens: a node needs a moment for that. */
     private static void publish(Redis redis, String place) throws IOException {
         List<List<String>> message = List.of(List.of("SPUBLISH", "friends:ben", place));
-        await(redis, () -> !redis.sendWords(message).get(0).equals(":0"));
+        Await.until(() -> !redis.sendWords(message).get(0).equals(":0"));
     }
 
     private static void awaitPlace(Redis redis, String key, String part) throws IOException {
-        await(redis, () -> redis.send("GET " + key).contains(part));
-    }
-
-    private interface Condition {
-        boolean holds() throws IOException;
-    }
-
-    /** Looks again and again; between two looks Redis waits for a list that is never there. */
-    private static void await(Redis redis, Condition condition) throws IOException {
-        for (int looks = 0; !condition.holds(); looks++) {
-            assertTrue(looks < LOOKS_MAX, "it never comes");
-            redis.send("BLPOP nothing 0.02");
-        }
+        Await.until(() -> redis.send("GET " + key).contains(part));
     }
 }

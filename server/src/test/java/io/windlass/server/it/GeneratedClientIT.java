@@ -34,12 +34,12 @@ class GeneratedClientIT {
                         .filter(one -> one.endsWith(".java"))
                         .forEach(compiler::add);
             }
-            run(java("javac"), compiler);
+            jdk("javac", compiler);
             // then
             String classes = directory.resolve("classes") + File.pathSeparator + libraries;
             String program = program("Use.java").toString();
             String base = node.client().base().toString();
-            assertEquals(PRINTED, run(java("java"), List.of("-cp", classes, program, base)));
+            assertEquals(PRINTED, jdk("java", List.of("-cp", classes, program, base)));
         }
     }
 
@@ -51,7 +51,8 @@ class GeneratedClientIT {
             Path compiler = Files.createDirectory(directory.resolve("compiler"));
             Packaged.run(
                     new ProcessBuilder(
-                                    java("jar"), "xf", SERVER.resolve("typescript.jar").toString())
+                                    ShortLived.jdk(
+                                            "jar", List.of("xf", SERVER + "/typescript.jar")))
                             .directory(compiler.toFile()));
             List<String> options = new ArrayList<>(List.of(find(compiler, "tsc.js").toString()));
             options.addAll(List.of("--strict", "--target", "es2022", "--module", "commonjs"));
@@ -75,8 +76,9 @@ class GeneratedClientIT {
         all.add(SERVER.resolve("openapi-generator-cli.jar").toString());
         all.addAll(List.of("generate", "--input-spec=" + description));
         all.addAll(List.of("--generator-name=" + generator, "--output=" + client));
+        all.add("--global-property=apiDocs=false,modelDocs=false,apiTests=false,modelTests=false");
         all.addAll(List.of(options));
-        run(java("java"), all);
+        jdk("java", all);
         return client;
     }
 
@@ -93,8 +95,8 @@ class GeneratedClientIT {
         }
     }
 
-    private static String java(String tool) {
-        return Path.of(System.getProperty("java.home"), "bin", tool).toString();
+    private static String jdk(String tool, List<String> arguments) throws Exception {
+        return Packaged.run(new ProcessBuilder(ShortLived.jdk(tool, arguments)));
     }
 
     private static String run(String program, List<String> arguments) throws Exception {

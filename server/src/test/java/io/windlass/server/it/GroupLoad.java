@@ -3,6 +3,7 @@ package io.windlass.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,6 @@ import java.util.concurrent.atomic.AtomicLong;
 final class GroupLoad implements AutoCloseable {
     private static final int CLIENTS = 4;
     private static final int ACCOUNTS = 6;
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final String group;
     private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
@@ -33,7 +33,7 @@ final class GroupLoad implements AutoCloseable {
     private final AtomicLong ids = new AtomicLong();
     private final List<String> accounts = new ArrayList<>();
     private final NavigableMap<Long, Entry> entries = new ConcurrentSkipListMap<>();
-    private int answers;
+    private final AtomicLong answers = new AtomicLong();
     private volatile boolean stops;
 
     /** A transfer and its first answer; cents move only if it succeeded. */
@@ -79,17 +79,13 @@ final class GroupLoad implements AutoCloseable {
     }
 
     /** Waits until {@code count} transfers in total are answered. */
-    synchronized void await(int count) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (answers < count) {
-            assertTrue(System.nanoTime() < end, "the clients get no answers");
-            wait(1_000);
-        }
+    void await(long count) {
+        Await.until(answers::get, answered -> answered >= count);
     }
 
     /** Waits until {@code count} more transfers are answered. */
-    synchronized void awaitMore(int count) throws InterruptedException {
-        await(answers + count);
+    void awaitMore(int count) {
+        await(answers.get() + count);
     }
 
     /** Stops the clients when they have their answers. */
@@ -162,12 +158,7 @@ final class GroupLoad implements AutoCloseable {
         assertTrue(answer.status() == 200 || answer.status() == 422, answer.body());
         long position = Long.parseLong(answer.at("/position").split(":", 2)[1]);
         entries.put(position, new Entry(payer, payee, cents, id, answer));
-        answered();
-    }
-
-    private synchronized void answered() {
-        answers++;
-        notifyAll();
+        answers.incrementAndGet();
     }
 
     private static void stands(Client http, Entry entry) {

@@ -1,8 +1,8 @@
 package io.windlass.server.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Transfers that four partitions try before money moves, while the node is killed. */
 class GroupsIT {
     private static final String GROUP = "/v1/transfers/group";
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
     private static final int EACH = 60;
 
     @TempDir private Path data;
@@ -61,10 +60,8 @@ class GroupsIT {
                 assertEquals(
                         http.post(GROUP, body).expect(200).body(), http.post(GROUP, body).body());
             }
-            long end = System.nanoTime() + PATIENCE_NANOS;
-            while (!http.get("/v1/audit/in-transit").expect(200).at("/total").equals("0")) {
-                assertTrue(System.nanoTime() < end, () -> http.get("/v1/audit/in-transit").body());
-            }
+            Await.untilAsserted(
+                    () -> http.get("/v1/audit/in-transit").expect(200).has("/total", "0"));
             http.get("/v1/audit/trial-balance").expect(200).has("/balanced", "true");
             http.get("/v1/accounts/bank").has("/posted", "-189.00").has("/held", "0.00");
         }
@@ -75,10 +72,7 @@ class GroupsIT {
      * the client.
      */
     private static void setsFree(Client http, String account) {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (!http.get(account).at("/incoming").equals("0.00")) {
-            assertTrue(System.nanoTime() < end, () -> http.get(account).body());
-        }
+        Await.untilAsserted(() -> http.get(account).has("/incoming", "0.00"));
         http.get(account).has("/posted", "0.00");
     }
 

@@ -3,6 +3,7 @@ package io.windlass.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Holds, as clients of a node see them that is killed. */
 class HoldsIT {
     private static final String HOLDS = "/v1/holds";
-    private static final long PATIENCE_NANOS = 30_000_000_000L;
 
     @TempDir private Path data;
 
@@ -42,10 +42,7 @@ class HoldsIT {
             assertEquals(paid, again.body());
             http.get(HOLDS + "/h-1?from_account=alice").has("/remaining", "6.00");
             // and the second one expires by itself
-            long end = System.nanoTime() + PATIENCE_NANOS;
-            while (!http.get("/v1/accounts/alice").at("/held").equals("6.00")) {
-                assertTrue(System.nanoTime() < end, () -> http.get("/v1/accounts/alice").body());
-            }
+            Await.untilAsserted(() -> http.get("/v1/accounts/alice").has("/held", "6.00"));
             http.get(HOLDS + "/h-2?from_account=alice").has("/status", "EXPIRED");
             http.post(HOLDS + "/h-2/capture", capture)
                     .problem(409, "hold-expired", "not-executed", "never");

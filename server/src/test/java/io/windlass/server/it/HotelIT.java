@@ -3,6 +3,7 @@ package io.windlass.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ class HotelIT {
     private static final int RESERVATIONS = 30;
     private static final int CROWD = 60;
     private static final int ROOMS = 22;
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
 
     @TempDir private Path data;
 
@@ -140,12 +140,7 @@ class HotelIT {
 
     /** Sends a request again until its outcome is there. */
     private static void settled(Client http, String path, String body, String status) {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        Got got = http.post(path, body);
-        while (got.status() == 202) {
-            assertTrue(System.nanoTime() < end, got.body());
-            got = http.post(path, body);
-        }
+        Got got = Await.until(() -> http.post(path, body), answer -> answer.status() != 202);
         assertTrue(got.status() == 200 || got.status() == 201, got.body());
         got.has("/status", status);
     }

@@ -1,5 +1,6 @@
 package io.windlass.server.it;
 
+import io.windlass.base.client.Await;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** A real broker, started from its Maven artifacts as a process of its own. */
 final class Kafka implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final Path directory;
     private final int port;
@@ -84,18 +84,17 @@ final class Kafka implements AutoCloseable {
                         servers(),
                         ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                         "earliest");
-        long end = System.nanoTime() + PATIENCE.toNanos();
         try (KafkaConsumer<String, String> consumer =
                 new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             List<TopicPartition> partitions = List.of(new TopicPartition(topic, 0));
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
-            while (all.size() < atLeast) {
-                if (System.nanoTime() > end) {
-                    throw new AssertionError("Kafka has " + all.size() + " records: " + all);
-                }
-                consumer.poll(Duration.ofMillis(200)).forEach(all::add);
-            }
+            Await.until(
+                    () -> {
+                        consumer.poll(Duration.ofMillis(200)).forEach(all::add);
+                        return all;
+                    },
+                    read -> read.size() >= atLeast);
         }
         return all;
     }

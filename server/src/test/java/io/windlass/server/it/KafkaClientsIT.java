@@ -3,6 +3,7 @@ package io.windlass.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -109,17 +109,16 @@ class KafkaClientsIT {
     private static Set<String> read(
             List<KafkaConsumer<String, String>> consumers, int count, long ends) {
         Set<String> values = new TreeSet<>();
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (System.nanoTime() < end
-                && (values.size() < count
-                        || consumers.stream().anyMatch(one -> one.assignment().isEmpty())
-                        || consumers.stream().mapToLong(KafkaClientsIT::position).sum() < ends)) {
-            for (KafkaConsumer<String, String> consumer : consumers) {
-                List<ConsumerRecord<String, String>> records = new ArrayList<>();
-                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
-                records.forEach(record -> values.add(record.value()));
-            }
-        }
+        Await.until(
+                () -> {
+                    for (KafkaConsumer<String, String> consumer : consumers) {
+                        consumer.poll(Duration.ofMillis(100))
+                                .forEach(record -> values.add(record.value()));
+                    }
+                    return values.size() >= count
+                            && consumers.stream().noneMatch(one -> one.assignment().isEmpty())
+                            && consumers.stream().mapToLong(KafkaClientsIT::position).sum() >= ends;
+                });
         return values;
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.kernel.endpoint.Route;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,16 +94,13 @@ class KafkaClusterIT {
                             names.stream().map(name -> new NewTopic(name, 1, (short) 3)).toList())
                     .all()
                     .get();
-            long end = System.nanoTime() + PATIENCE.toNanos();
-            while (admin.describeTopics(names).allTopicNames().get().values().stream()
-                            .map(topic -> topic.partitions().get(0).leader())
-                            .distinct()
-                            .count()
-                    < 3) {
-                assertTrue(System.nanoTime() < end, "a node leads no topic");
-                // An empty long poll paces the questions.
-                cluster.client(1).get("/v1/topics/topic0/partitions/0/messages?wait_ms=200");
-            }
+            Await.until(
+                    () ->
+                            admin.describeTopics(names).allTopicNames().get().values().stream()
+                                    .map(topic -> topic.partitions().get(0).leader())
+                                    .distinct()
+                                    .toList(),
+                    leaders -> leaders.size() >= 3);
         }
     }
 
@@ -130,15 +128,18 @@ class KafkaClusterIT {
 
     /** Polls until the expected number of messages has come. */
     private void read(KafkaConsumer<String, String> reader, int count) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (found.values().stream().mapToInt(Map::size).sum() < count) {
-            assertTrue(System.nanoTime() < end, () -> "not " + count + " messages: " + found);
-            reader.poll(Duration.ofMillis(100))
-                    .forEach(
-                            one ->
-                                    found.computeIfAbsent(one.partition(), none -> new TreeMap<>())
-                                            .put(one.offset(), one.value()));
-        }
+        Await.until(
+                () -> {
+                    reader.poll(Duration.ofMillis(100))
+                            .forEach(
+                                    one ->
+                                            found.computeIfAbsent(
+                                                            one.partition(),
+                                                            none -> new TreeMap<>())
+                                                    .put(one.offset(), one.value()));
+                    return found.values().stream().mapToInt(Map::size).sum();
+                },
+                messages -> messages >= count);
     }
 
     /** Messages with a key count from 0 on. */

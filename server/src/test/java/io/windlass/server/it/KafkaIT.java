@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -175,12 +176,13 @@ class KafkaIT {
     /** Returns when the node has logged how far Kafka is. */
     private static void awaitAdvance(Client client) {
         String line = "windlass_events_total{partition=\"1001\",type=\"Advanced\"} ";
-        String told = "0.0";
-        while (told.equals("0.0")) {
-            String meters = client.get("/metrics").expect(200).body();
-            int at = meters.indexOf(line) + line.length();
-            told = meters.substring(at, meters.indexOf('\n', at));
-        }
+        Await.until(
+                () -> {
+                    String meters = client.get("/metrics").expect(200).body();
+                    int at = meters.indexOf(line) + line.length();
+                    return meters.substring(at, meters.indexOf('\n', at));
+                },
+                told -> !told.equals("0.0"));
     }
 
     /** Score by position and key. What comes twice has to be the same. */

@@ -3,6 +3,7 @@ package io.windlass.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.base.client.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A leaderboard whose ranks Redis knows answers like one whose ranks the node knows. */
 class LeaderboardBackendIT {
     private static final int PLAYERS = 60;
-    private static final int ATTEMPTS_MAX = 20_000;
     private static final long LARGE = 9_000_000_000_000L;
     private static final String NOT = "not-executed";
 
@@ -103,21 +103,13 @@ class LeaderboardBackendIT {
     }
 
     private static void awaitAnswer(Client client) {
-        Got got = client.get(path("far") + "/users/u8");
-        for (int i = 0; i < ATTEMPTS_MAX && got.status() == 503; i++) {
-            got = client.get(path("far") + "/users/u8");
-        }
-        got.expect(200);
+        Await.until(() -> client.get(path("far") + "/users/u8"), got -> got.status() != 503)
+                .expect(200);
     }
 
     private static void awaitLast(Client client, long score) {
         String last = path("far") + "/users/u8";
-        for (int i = 0; i < ATTEMPTS_MAX; i++) {
-            if (client.get(last).at("/score").equals(Long.toString(score))) {
-                return;
-            }
-        }
-        throw new AssertionError("Redis never has the last score");
+        Await.untilAsserted(() -> client.get(last).has("/score", Long.toString(score)));
     }
 
     /** Equal scores may stand in any order, so their users do not matter. */

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.util.Locale;
 import java.util.concurrent.BlockingQueue;
@@ -20,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * A client of {@code /v1/friends/live}: reports its location and records the messages that it
  * receives.
  */
-final class LivePhone implements WebSocket.Listener {
+public final class LivePhone implements WebSocket.Listener {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int PATIENCE_SECONDS = 30;
 
@@ -30,20 +29,21 @@ final class LivePhone implements WebSocket.Listener {
     private WebSocket socket;
 
     /** Connects the phone of a user. */
-    static LivePhone of(Client node, String user) {
+    public static LivePhone of(Client node, String user) {
         LivePhone phone = new LivePhone();
         URI address = node.base().resolve("/v1/friends/live?user=" + user);
+        WebSocket.Builder socket = node.http().newWebSocketBuilder();
+        if (!node.key().isEmpty()) {
+            socket.header("Authorization", "Bearer " + node.key());
+        }
         phone.socket =
-                HttpClient.newHttpClient()
-                        .newWebSocketBuilder()
-                        .buildAsync(
-                                URI.create(address.toString().replaceFirst("http", "ws")), phone)
+                socket.buildAsync(URI.create(address.toString().replaceFirst("http", "ws")), phone)
                         .join();
         return phone;
     }
 
     /** Reports a location. */
-    void moveTo(double latitude, double longitude) {
+    public void moveTo(double latitude, double longitude) {
         send(
                 String.format(
                         Locale.ROOT,
@@ -72,7 +72,7 @@ final class LivePhone implements WebSocket.Listener {
     }
 
     /** Skips messages until one has this {@code op} and is about {@code user}. */
-    JsonNode await(String op, String user) throws InterruptedException {
+    public JsonNode await(String op, String user) throws InterruptedException {
         JsonNode message = next();
         while (!message.path("op").asText().equals(op)
                 || !message.path("user").asText().equals(user)) {
@@ -87,7 +87,7 @@ final class LivePhone implements WebSocket.Listener {
     }
 
     /** Disconnects without a close frame. */
-    void hangUp() {
+    public void hangUp() {
         socket.abort();
     }
 

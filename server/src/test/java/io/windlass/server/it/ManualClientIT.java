@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -51,8 +52,8 @@ class ManualClientIT {
         assertTrue(program.group(1).contains(ADDRESS), "it connects to " + ADDRESS);
         Path source = directory.resolve(program.group(2) + ".java");
         Files.writeString(source, program.group(1).replace(ADDRESS, "\"127.0.0.1\", " + port));
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return Packaged.run(new ProcessBuilder(java, "-cp", libraries + "/*", source.toString()));
+        List<String> arguments = List.of("-cp", libraries + "/*", source.toString());
+        return Packaged.run(new ProcessBuilder(ShortLived.jdk("java", arguments)));
     }
 
     /** Has Maven find the client and what it needs; nothing is kept outside the directory. */
@@ -84,6 +85,7 @@ class ManualClientIT {
         ProcessBuilder maven = new ProcessBuilder("mvn", "-B", "-q", "-s", "settings.xml", COPY);
         maven.command().add("-Dmaven.repo.local=" + directory.resolve("repository"));
         maven.command().add("-DoutputDirectory=lib");
+        ShortLived.applyToScripts(maven.environment());
         Packaged.run(maven.directory(directory.toFile()));
         Path libraries = directory.resolve("lib");
         int count = libraries.toFile().list().length;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -61,24 +62,15 @@ class MetricsClusterIT {
 
     /** Samples that a killed node sent to one node alone reach the others when it is back. */
     private static void awaitSamePast(Cluster cluster, String seconds) {
-        long start = System.nanoTime();
-        List<JsonNode> pasts;
-        do {
-            pasts = cluster.nodes().stream().map(node -> past(cluster, node, seconds)).toList();
-            long waited = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
-            assertTrue(waited < PATIENCE_SECONDS, "the nodes differ: " + pasts);
-        } while (pasts.stream().distinct().count() > 1);
+        Await.until(
+                () -> cluster.nodes().stream().map(node -> past(cluster, node, seconds)).toList(),
+                pasts -> pasts.stream().distinct().count() == 1);
     }
 
     /** A node that has just taken over the lead has not scraped yet. */
     private static void awaitHealthyTarget(Client node) {
-        long start = System.nanoTime();
-        Got targets;
-        do {
-            targets = node.get("/api/v1/targets");
-            long waited = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
-            assertTrue(waited < PATIENCE_SECONDS, targets.body());
-        } while (!targets.json().at("/data/activeTargets/1/health").asText().equals("up"));
+        Await.untilAsserted(
+                () -> node.get("/api/v1/targets").has("/data/activeTargets/1/health", "up"));
     }
 
     @Test

@@ -4,17 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Targets that are scraped, and what queries find of them after a kill. */
 class MetricsIT {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     @TempDir private Path data;
 
@@ -24,12 +23,7 @@ class MetricsIT {
     }
 
     static double await(Client http, String query) {
-        long start = System.nanoTime();
-        JsonNode found = ask(http, query);
-        while (found.isEmpty()) {
-            assertTrue(System.nanoTime() - start < PATIENCE_NANOS, () -> "never: " + query);
-            found = ask(http, query);
-        }
+        JsonNode found = Await.until(() -> ask(http, query), series -> !series.isEmpty());
         return Double.parseDouble(found.at("/0/value/1").asText());
     }
 

@@ -1,8 +1,8 @@
 package io.windlass.server.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.edge.onward.Snappy;
 import io.windlass.edge.promql.Labels;
 import io.windlass.edge.samples.SampleBatch;
@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,11 +37,13 @@ class MetricsTopicIT {
     }
 
     private static void awaitCommitted(Client http, int offset) {
-        long start = System.nanoTime();
-        while (http.get("/v1/groups/windlass-metrics").json().at("/partitions/0/committed").asInt()
-                < offset) {
-            assertTrue(System.nanoTime() - start < TimeUnit.MINUTES.toNanos(1), "never committed");
-        }
+        Await.until(
+                () ->
+                        http.get("/v1/groups/windlass-metrics")
+                                .json()
+                                .at("/partitions/0/committed")
+                                .asInt(),
+                committed -> committed >= offset);
     }
 
     @Test

@@ -3,25 +3,19 @@ package io.windlass.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A buyer pays on the sandbox's page, once, whatever becomes of the node. */
 class PaymentIT {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(40);
 
     @TempDir private Path directory;
 
     static Got await(Client client, String path, String pointer, String value) {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        Got got = client.get(path);
-        while (!got.at(pointer).equals(value) && System.nanoTime() < end) {
-            got = client.get(path);
-        }
-        return got.has(pointer, value);
+        return Await.until(() -> client.get(path), got -> got.at(pointer).equals(value));
     }
 
     static String open(Client client, String payment, String order) {

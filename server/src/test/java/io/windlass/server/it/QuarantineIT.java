@@ -2,6 +2,7 @@ package io.windlass.server.it;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.kernel.log.LogFrameHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,8 +27,6 @@ class QuarantineIT {
     /** More than lie between two positions at which replicas compare their rows. */
     private static final int TRANSFERS = 4_500;
 
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
-
     @TempDir private Path directory;
 
     @Test
@@ -46,10 +45,8 @@ class QuarantineIT {
             first.post("/v1/transfers/batch", batch()).expect(200);
             // then that one says what it is, and nothing else
             Client third = cluster.client(3);
-            long end = System.nanoTime() + PATIENCE_NANOS;
-            while (!third.get("/v1/audit/digest?partition=1").at("/quarantined").equals("true")) {
-                assertTrue(System.nanoTime() < end, () -> third.get("/v1/info").body());
-            }
+            Await.untilAsserted(
+                    () -> third.get("/v1/audit/digest?partition=1").has("/quarantined", "true"));
             third.get("/v1/info").has("/partitions/0/role", "quarantined");
             third.get("/health/ready").expect(503);
             third.get("/v1/accounts/plantet").expect(503);

@@ -2,6 +2,7 @@ package io.windlass.server.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,25 +44,23 @@ class RedisMirrorIT {
         }
     }
 
-    /** Fails by the time limit of the build if they never are. */
     private static void awaitSame(Client client, Redis redis) throws IOException {
         List<String> expected = new ArrayList<>();
         client.get(BOARD + "?limit=1000")
                 .json()
                 .at("/entries")
                 .forEach(one -> expected.add(one.at("/user").asText() + " " + one.at("/score")));
-        List<String> seen = List.of();
-        String count = ":" + expected.size();
-        for (int i = 0; i < 20_000 && !(seen.equals(expected) && count(redis).equals(count)); i++) {
-            seen = new ArrayList<>();
-            for (String line : expected) {
-                String user = line.substring(0, line.indexOf(' '));
-                String score = redis.send("ZSCORE leaderboard:chess:1 " + user);
-                seen.add(user + " " + score.substring(score.indexOf(' ') + 1));
-            }
-        }
-        assertEquals(expected, seen);
-        assertEquals(count, count(redis));
+        Await.untilAsserted(
+                () -> {
+                    List<String> seen = new ArrayList<>();
+                    for (String line : expected) {
+                        String user = line.substring(0, line.indexOf(' '));
+                        String score = redis.send("ZSCORE leaderboard:chess:1 " + user);
+                        seen.add(user + " " + score.substring(score.indexOf(' ') + 1));
+                    }
+                    assertEquals(expected, seen);
+                    assertEquals(":" + expected.size(), count(redis));
+                });
     }
 
     private static String count(Redis redis) throws IOException {

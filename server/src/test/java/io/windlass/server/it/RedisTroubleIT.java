@@ -2,6 +2,7 @@ package io.windlass.server.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -13,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Redis refuses scores for different reasons, and has all of them afterwards. */
 class RedisTroubleIT {
-    private static final int ATTEMPTS_MAX = 100_000;
 
     @TempDir private static Path directory;
     private static Process server;
@@ -105,10 +105,6 @@ class RedisTroubleIT {
     }
 
     private static void await(String question, String expected) throws IOException {
-        String reply = "";
-        for (int i = 0; i < ATTEMPTS_MAX && !reply.equals(expected); i++) {
-            reply = redis.send(question);
-        }
-        assertEquals(expected, reply, question);
+        Await.untilAsserted(() -> assertEquals(expected, redis.send(question), question));
     }
 }

@@ -1,8 +1,8 @@
 package io.windlass.server.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -62,9 +62,7 @@ class RetentionIT {
     }
 
     private static void awaitEnd(Client http, Path file) {
-        for (int asked = 0; Files.exists(file); asked++) {
-            assertTrue(asked < 100_000, "the log has not ended");
-            http.get("/health/live").expect(200);
-        }
+        Await.until(() -> !Files.exists(file));
+        http.get("/health/live").expect(200);
     }
 }

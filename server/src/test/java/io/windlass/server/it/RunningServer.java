@@ -2,6 +2,7 @@ package io.windlass.server.it;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +37,7 @@ public final class RunningServer implements AutoCloseable {
     }
 
     /** Waits for the ready line; fails with the server's output if it exits instead. */
-    RunningServer awaitReady() {
+    public RunningServer awaitReady() {
         try {
             address.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
             return this;
@@ -71,7 +72,7 @@ public final class RunningServer implements AutoCloseable {
     }
 
     /** SIGTERM; returns the exit code. */
-    int terminate() {
+    public int terminate() {
         process.toHandle().destroy();
         return awaitExit();
     }
@@ -101,15 +102,8 @@ public final class RunningServer implements AutoCloseable {
 
     /** Waits until standard error has a line with this text, or the process has ended. */
     public void awaitError(String text) {
-        synchronized (errors) {
-            while (process.isAlive() && errors.stream().noneMatch(line -> line.contains(text))) {
-                try {
-                    errors.wait(100);
-                } catch (InterruptedException e) {
-                    throw new AssertionError(e);
-                }
-            }
-        }
+        Await.until(
+                () -> !process.isAlive() || errors.stream().anyMatch(line -> line.contains(text)));
     }
 
     @Override
@@ -118,10 +112,7 @@ public final class RunningServer implements AutoCloseable {
     }
 
     private void takeError(String line) {
-        synchronized (errors) {
-            errors.add(line);
-            errors.notifyAll();
-        }
+        errors.add(line);
     }
 
     private void takeOutput(String line) {

@@ -2,6 +2,7 @@ package io.windlass.server.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.base.client.Await;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -14,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 class StripeIT {
     private static final String SECRET = "whsec_of_the_test";
     private static final String PAYMENT = "/v1/payments/p-1";
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
 
     @TempDir private Path directory;
 
@@ -88,11 +88,7 @@ class StripeIT {
     }
 
     private static String redirect(Client client, String page) {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        Got got = client.get(page);
-        while (got.status() != 303 && System.nanoTime() < end) {
-            got = client.get(page);
-        }
+        Got got = Await.until(() -> client.get(page), answer -> answer.status() == 303);
         return got.expect(303).header("Location");
     }
 

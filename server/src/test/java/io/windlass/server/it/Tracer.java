@@ -3,6 +3,7 @@ package io.windlass.server.it;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,9 +67,11 @@ public final class Tracer implements AutoCloseable {
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile())
                         .start();
-        while (!Files.readString(output).contains(" attached")) {
-            assertTrue(process.isAlive(), () -> "strace ended, see " + output);
-        }
+        Await.until(
+                () -> {
+                    assertTrue(process.isAlive(), () -> "strace ended, see " + output);
+                    return Files.readString(output).contains(" attached");
+                });
         return new Tracer(process);
     }
 

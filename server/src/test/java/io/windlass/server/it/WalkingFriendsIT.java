@@ -1,7 +1,6 @@
 package io.windlass.server.it;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
+import io.windlass.base.client.Await;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,7 +12,6 @@ class WalkingFriendsIT {
     private static final int USERS = 12;
     private static final int ROUNDS = 20;
     private static final long SEED = 24;
-    private static final int LOOKS_MAX = 20_000;
 
     @TempDir private Path directory;
 
@@ -37,9 +35,7 @@ class WalkingFriendsIT {
             cluster.run("restart", "2");
             // then it gets where they were meanwhile
             int locations = locations(cluster.client(1));
-            for (int looks = 0; locations(cluster.client(2)) < locations; looks++) {
-                assertTrue(looks < LOOKS_MAX, () -> "not all of " + locations + " came");
-            }
+            Await.until(() -> locations(cluster.client(2)), copied -> copied >= locations);
         }
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -87,9 +88,8 @@ class WebhooksIT {
 
     private static void awaitEnd(RunningServer server) {
         String path = "/v1/webhooks/w1/deliveries";
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (server.client().get(path).body().contains("\"status\":\"pending\"")) {
-            assertTrue(System.nanoTime() < end, "the delivery does not end");
-        }
+        Await.until(
+                () -> server.client().get(path).body(),
+                deliveries -> !deliveries.contains("\"status\":\"pending\""));
     }
 }

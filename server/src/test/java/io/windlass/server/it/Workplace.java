@@ -110,6 +110,7 @@ public final class Workplace implements AutoCloseable {
         if (hasCluster) {
             cluster.close();
         }
+        cluster.releasePorts();
         for (String folder : FOLDERS) {
             Files.delete(project.resolve(folder));
         }

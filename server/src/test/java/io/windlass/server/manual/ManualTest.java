@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.server.it.ManualPages;
 import io.windlass.server.it.Project;
+import io.windlass.server.it.Session;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ class ManualTest {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[.*\\]\\((.*)\\) \\| .* \\|$");
     private static final Pattern LINK = Pattern.compile("(?<!\\w)\\[[^]]+\\]\\(([^)]+)\\)");
     private static final Pattern HTML_LINK = Pattern.compile("href=\"/docs/([a-z-]*)(#[^\"]+)?\"");
+    private static final Pattern SLEEP = Pattern.compile("\\bsleep\\b");
     private static final Pattern HIDDEN_COMMAND = Pattern.compile("```\\w*\n\\$ ");
 
     @Test
@@ -71,6 +73,16 @@ class ManualTest {
         String target = Manual.page(link.group(1)).orElseThrow();
         String id = "id=\"" + link.group(2).substring(1) + "\"";
         assertTrue(target.contains(id), () -> name + " links to " + link.group());
+    }
+
+    /** A fixed pause is too long on a fast machine and too short on a slow one. */
+    @Test
+    void aPageWaitsWithScriptsAwaitAndNeverSleeps() throws IOException {
+        for (Path page : ManualPages.all()) {
+            for (Session.Step step : Session.of(Files.readString(page))) {
+                assertFalse(SLEEP.matcher(step.command()).find(), () -> page + ": " + step);
+            }
+        }
     }
 
     /** Only commands in blocks of the language console are run by {@code ManualIT}. */

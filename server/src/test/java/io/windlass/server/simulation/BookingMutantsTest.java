@@ -1,7 +1,6 @@
 package io.windlass.server.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.payment.PaymentRun;
 import io.windlass.kernel.feature.contract.Seeds;
@@ -58,7 +57,7 @@ class BookingMutantsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> guestsFindThePlantedBugs() {
+    Stream<DynamicTest> plantedBugsAmongGuests() {
         return find(
                 Stays.class,
                 bug(
@@ -88,7 +87,7 @@ class BookingMutantsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> buyersFindThePlantedBugs() {
+    Stream<DynamicTest> plantedBugsAmongBuyers() {
         return find(
                 Cards.class,
                 bug(
@@ -112,7 +111,7 @@ class BookingMutantsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> randomRunsFindThePlantedBugs() {
+    Stream<DynamicTest> plantedBugsInRandomRuns() {
         return find(
                 Rules.class,
                 bug(
@@ -159,12 +158,10 @@ class BookingMutantsTest {
 
     private Stream<DynamicTest> find(
             Class<? extends LongFunction<Optional<String>>> simulation, Bug... bugs) {
-        return DynamicTest.stream(
-                Stream.of(bugs),
-                Bug::name,
-                bug -> {
-                    String first = bug.mutant.findIn(directory, simulation, SEEDS_MAX);
-                    assertTrue(first.contains(bug.failure), first);
-                });
+        return Stream.of(bugs)
+                .map(
+                        bug ->
+                                bug.mutant.test(
+                                        bug.name, bug.failure, directory, simulation, SEEDS_MAX));
     }
 }

@@ -1,8 +1,5 @@
 package io.windlass.server.simulation;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -91,9 +88,17 @@ class DealMutantsTest {
     private record Planted(String name, SourceMutant mutant, String foundBy) {}
 
     @TestFactory
-    Stream<DynamicTest> everyPlantedBugIsFound() {
+    Stream<DynamicTest> plantedBugs() {
         return PLANTED.stream()
-                .map(planted -> DynamicTest.dynamicTest(planted.name(), () -> find(planted)));
+                .map(
+                        planted ->
+                                planted.mutant()
+                                        .test(
+                                                planted.name(),
+                                                planted.foundBy(),
+                                                directory,
+                                                Seeds.class,
+                                                SEEDS_MAX));
     }
 
     /**
@@ -105,10 +110,5 @@ class DealMutantsTest {
         public Optional<String> apply(long number) {
             return Simulation.run(number * Drawn.DEALS_EVERY, new Lending.Honest()).failure();
         }
-    }
-
-    private void find(Planted planted) throws IOException {
-        String first = planted.mutant().findIn(directory, Seeds.class, SEEDS_MAX);
-        assertTrue(first.contains(planted.foundBy()), first);
     }
 }

@@ -1,10 +1,8 @@
 package io.windlass.server.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.feature.contract.Seeds;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -64,13 +62,16 @@ class QueueMutantsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> everyPlantedBugIsFound() {
+    Stream<DynamicTest> plantedBugs() {
         return PLANTED.stream()
-                .map(planted -> DynamicTest.dynamicTest(planted.name(), () -> find(planted)));
-    }
-
-    private void find(Planted planted) throws IOException {
-        String first = planted.mutant().findIn(directory, Sending.class, SEEDS_MAX);
-        assertTrue(first.contains(planted.foundBy()), first);
+                .map(
+                        planted ->
+                                planted.mutant()
+                                        .test(
+                                                planted.name(),
+                                                planted.foundBy(),
+                                                directory,
+                                                Sending.class,
+                                                SEEDS_MAX));
     }
 }

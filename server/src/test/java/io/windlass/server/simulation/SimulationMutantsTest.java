@@ -8,9 +8,11 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Tests the simulation: every planted bug must be found by the check that is meant for it. */
+@Tag("long")
 class SimulationMutantsTest {
     private static final int SEEDS_MAX = 1_000;
 

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.DynamicTest;
 
 /**
  * A product class with a small edit of its source. It plants bugs where {@link Lending} cannot
@@ -28,6 +29,9 @@ public record SourceMutant(String source, String before, String after, long like
     /** A search that needs more seeds than this suggests {@link #tryingFirst}. */
     private static final int FEW_SEEDS = 5;
 
+    /** Whether tests search for the mutants, as {@code scripts/test --long} does. */
+    private static final boolean IS_SEARCHING = Boolean.getBoolean("windlass.mutants");
+
     /** A mutant that the first seeds find. */
     public SourceMutant(String source, String before, String after) {
         this(source, before, after, 1);
@@ -39,6 +43,40 @@ public record SourceMutant(String source, String before, String after, long like
     }
 
     /**
+     * A test that a simulation finds this bug. Without {@code -Dwindlass.mutants=true} it checks
+     * only that the edit still applies, since a search compiles and loads the whole product.
+     *
+     * @param failure a part of the first line of the failure that the bug must cause
+     */
+    public DynamicTest test(
+            String name,
+            String failure,
+            Path directory,
+            Class<? extends LongFunction<Optional<String>>> entrance,
+            int seedsMax) {
+        if (!IS_SEARCHING) {
+            return DynamicTest.dynamicTest("can be planted: " + name, this::original);
+        }
+        return DynamicTest.dynamicTest(
+                "is found: " + name,
+                () -> {
+                    String first = findIn(directory, entrance, seedsMax);
+                    System.out.println(name + " is found by " + first);
+                    Violation.unless(first.contains(failure), first);
+                });
+    }
+
+    /** The text of the source; fails unless the edit applies at exactly one place. */
+    private String original() throws IOException {
+        String text = Files.readString(Project.root().resolve(source));
+        int at = text.indexOf(before);
+        Violation.unless(
+                at >= 0 && text.indexOf(before, at + 1) < 0,
+                source + " has not exactly one: " + before);
+        return text;
+    }
+
+    /**
      * Simulations of the mutant in a class loader of its own.
      *
      * @param directory where it is compiled to
@@ -47,11 +85,7 @@ public record SourceMutant(String source, String before, String after, long like
     private LongFunction<Optional<String>> compileTo(
             Path directory, Class<? extends LongFunction<Optional<String>>> entrance)
             throws IOException {
-        String text = Files.readString(Project.root().resolve(source));
-        int at = text.indexOf(before);
-        Violation.unless(
-                at >= 0 && text.indexOf(before, at + 1) < 0,
-                source + " has not exactly one: " + before);
+        String text = original();
         Path changed = directory.resolve(Path.of(source).getFileName());
         Files.writeString(changed, text.replace(before, after));
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
@@ -68,7 +102,7 @@ public record SourceMutant(String source, String before, String after, long like
      * Tries the likely seed, then those from 1 on. Returns the first line of the first failure, and
      * fails if there is none.
      */
-    public String findIn(
+    private String findIn(
             Path directory, Class<? extends LongFunction<Optional<String>>> entrance, int seedsMax)
             throws IOException {
         LongFunction<Optional<String>> simulation =

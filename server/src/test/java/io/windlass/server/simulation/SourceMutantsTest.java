@@ -1,8 +1,5 @@
 package io.windlass.server.simulation;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -168,9 +165,17 @@ class SourceMutantsTest {
     private record Planted(String name, SourceMutant mutant, String foundBy) {}
 
     @TestFactory
-    Stream<DynamicTest> everyPlantedBugIsFound() {
+    Stream<DynamicTest> plantedBugs() {
         return PLANTED.stream()
-                .map(planted -> DynamicTest.dynamicTest(planted.name(), () -> find(planted)));
+                .map(
+                        planted ->
+                                planted.mutant()
+                                        .test(
+                                                planted.name(),
+                                                planted.foundBy(),
+                                                directory,
+                                                Seeds.class,
+                                                SEEDS_MAX));
     }
 
     /**
@@ -181,11 +186,5 @@ class SourceMutantsTest {
         public Optional<String> apply(long seed) {
             return Simulation.run(seed, new Lending.Honest()).failure();
         }
-    }
-
-    private void find(Planted planted) throws IOException {
-        String first = planted.mutant().findIn(directory, Seeds.class, SEEDS_MAX);
-        System.out.println(planted.name() + " is found by " + first);
-        assertTrue(first.contains(planted.foundBy()), first);
     }
 }

@@ -1,8 +1,5 @@
 package io.windlass.server.simulation;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -85,13 +82,16 @@ class WalletMutantsTest {
     private record Planted(String name, SourceMutant mutant, String foundBy) {}
 
     @TestFactory
-    Stream<DynamicTest> everyPlantedBugIsFound() {
+    Stream<DynamicTest> plantedBugs() {
         return PLANTED.stream()
-                .map(planted -> DynamicTest.dynamicTest(planted.name(), () -> find(planted)));
-    }
-
-    private void find(Planted planted) throws IOException {
-        String first = planted.mutant().findIn(directory, SourceMutantsTest.Seeds.class, SEEDS_MAX);
-        assertTrue(first.contains(planted.foundBy()), first);
+                .map(
+                        planted ->
+                                planted.mutant()
+                                        .test(
+                                                planted.name(),
+                                                planted.foundBy(),
+                                                directory,
+                                                SourceMutantsTest.Seeds.class,
+                                                SEEDS_MAX));
     }
 }

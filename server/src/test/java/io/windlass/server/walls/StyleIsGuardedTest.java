@@ -48,6 +48,13 @@ class StyleIsGuardedTest {
     }
 
     @Test
+    void aPollingLoopIsFoundInTestsOnly() {
+        String loop = "class A { void a() { while (System.nanoTime() < end) { ask(); } } }";
+        assertBroken("tests do not poll in loops of their own", TEST, loop);
+        assertEquals(List.of(), broken(new Source(MAIN, loop)));
+    }
+
+    @Test
     void aLongMethodIsFound() {
         assertBroken(
                 "at most 60 lines a method",

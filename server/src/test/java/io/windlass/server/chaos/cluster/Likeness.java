@@ -1,50 +1,36 @@
 package io.windlass.server.chaos.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.base.client.Await;
 import io.windlass.server.it.Client;
 import io.windlass.server.it.Cluster;
 import io.windlass.server.it.Got;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** Checks that all nodes converge to the same rows. */
 final class Likeness {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private Likeness() {}
 
-    /**
-     * Waits until all nodes have the same rows and position; returns it, or fails after a minute.
-     */
+    /** Waits until all nodes have the same rows and position; returns that position. */
     static long await(Cluster cluster, int partition) {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        List<String> digests = digests(cluster, partition);
-        while (digests.stream().distinct().count() > 1) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError("the nodes do not become alike: " + digests);
-            }
-            LockSupport.parkNanos(LOOK_NANOS);
-            digests = digests(cluster, partition);
-        }
+        Await.until(() -> digests(cluster, partition), all -> all.stream().distinct().count() == 1);
         String position =
                 cluster.client(1).get("/v1/audit/digest?partition=" + partition).at("/position");
         return Positions.of(position);
     }
 
     /**
-     * Waits a minute at most until no money is in transit; returns how many transfers, and accounts
-     * with reserved money, are left.
+     * Waits two minutes at most until no money is in transit; returns how many transfers, and
+     * accounts with reserved money, are left.
      */
     static long openBranches(Client node) {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        long open = open(node);
-        while (open > 0 && System.nanoTime() < end) {
-            LockSupport.parkNanos(LOOK_NANOS);
-            open = open(node);
+        try {
+            return Await.until(() -> open(node), open -> open == 0);
+        } catch (ConditionTimeoutException late) {
+            return open(node);
         }
-        return open;
     }
 
     /** Counts the open transfers and reservations; a node that cannot answer yet counts as 1. */

@@ -1,17 +1,16 @@
 package io.windlass.server.chaos.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.windlass.base.client.Await;
 import io.windlass.server.it.Cluster;
 import io.windlass.server.it.Tracer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** Makes the disk syncs of one node fail or take long. */
 final class Syncs implements Accident {
-    private static final long LOOK_NANOS = 50_000_000;
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final Cluster cluster;
     private final Path scratch;
@@ -56,12 +55,10 @@ final class Syncs implements Accident {
     }
 
     private void awaitEnd() throws IOException {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (cluster.isRunning(node)) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError("node " + node + " lives on after a sync that failed");
-            }
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
+        Await.untilAsserted(
+                () ->
+                        assertFalse(
+                                cluster.isRunning(node),
+                                "node " + node + " lives on after a sync that failed"));
     }
 }

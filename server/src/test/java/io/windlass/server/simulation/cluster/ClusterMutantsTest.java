@@ -1,7 +1,6 @@
 package io.windlass.server.simulation.cluster;
 
 import io.windlass.server.simulation.Lending;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -27,13 +26,16 @@ class ClusterMutantsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> everyPlantedBugIsFound() {
+    Stream<DynamicTest> plantedBugs() {
         return ClusterMutants.ALL.stream()
-                .map(planted -> DynamicTest.dynamicTest(planted.name(), () -> find(planted)));
-    }
-
-    private void find(ClusterMutants.Planted planted) throws IOException {
-        String first = planted.mutant().findIn(directory, Seeds.class, SEEDS_MAX);
-        System.out.println(planted.name() + " is found by " + first);
+                .map(
+                        planted ->
+                                planted.mutant()
+                                        .test(
+                                                planted.name(),
+                                                "",
+                                                directory,
+                                                Seeds.class,
+                                                SEEDS_MAX));
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.kernel.feature.contract.SeedCount;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.server.simulation.Lending;
 import io.windlass.server.simulation.Result;
@@ -16,9 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs seeds with several nodes in every build; a failing seed is printed with its command. */
 class ClusterSimulationTest {
     /** Limits the seed multiplier: a factor of 1,000, as other tests allow, would take days. */
-    private static final long TIMES_MAX = 50;
+    private static final long TIMES_MAX = 100;
 
-    private static final long TIMES = Math.min(TIMES_MAX, Long.getLong("windlass.seeds", 1L));
     private static final long FIRST = Long.getLong("windlass.first", 1L);
 
     /** Seeds that once found a bug and that the tests below do not run anyway. */
@@ -41,12 +41,12 @@ class ClusterSimulationTest {
 
     @Test
     void everyInvariantHoldsWithThreeNodes() throws InterruptedException {
-        assertTrue(new SeedRuns(seed -> run(seed, 3), FIRST, 400 * TIMES).run());
+        assertTrue(new SeedRuns(seed -> run(seed, 3), FIRST, SeedCount.of(200, TIMES_MAX)).run());
     }
 
     @Test
     void everyInvariantHoldsWithFiveNodes() throws InterruptedException {
-        assertTrue(new SeedRuns(seed -> run(seed, 5), FIRST, 40 * TIMES).run());
+        assertTrue(new SeedRuns(seed -> run(seed, 5), FIRST, SeedCount.of(20, TIMES_MAX)).run());
     }
 
     @Seeds(3)

@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.windlass.base.client.Await;
 import io.windlass.edge.binary.ScriptedNode;
 import io.windlass.edge.binary.TransferFrame;
 import io.windlass.edge.binary.TransferResult;
@@ -23,7 +24,6 @@ import java.util.function.Supplier;
 /** A client and the other end of its connections on one event loop. */
 final class ClientFixture implements AutoCloseable {
     private static final Duration BUDGET = Duration.ofSeconds(20);
-    private static final long PAUSE_MILLIS = 1;
 
     final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     final ScriptedNode node;
@@ -94,9 +94,7 @@ final class ClientFixture implements AutoCloseable {
 
     /** Waits until the condition holds; evaluates it on the loop. */
     void await(BooleanSupplier condition) {
-        Promise<Void> promise = Promise.promise();
-        loop.runOnContext(nothing -> ask(condition, promise));
-        promise.future().await();
+        Await.until(() -> onLoop(() -> Future.succeededFuture(condition.getAsBoolean())).await());
     }
 
     /** The kind of failure that a future ends with. */
@@ -111,14 +109,6 @@ final class ClientFixture implements AutoCloseable {
         on(Client::close).await();
         node.close();
         vertx.close().await();
-    }
-
-    private void ask(BooleanSupplier condition, Promise<Void> promise) {
-        if (condition.getAsBoolean()) {
-            promise.complete();
-        } else {
-            vertx.setTimer(PAUSE_MILLIS, timer -> ask(condition, promise));
-        }
     }
 
     private static Future<Void> done(Runnable action) {

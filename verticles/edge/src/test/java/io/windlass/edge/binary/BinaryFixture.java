@@ -24,8 +24,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A server of the binary protocol on one event loop that echoes transfers. */
@@ -33,7 +31,6 @@ final class BinaryFixture implements AutoCloseable {
     static final BinaryTimes PATIENT =
             new BinaryTimes(Duration.ofSeconds(20), Duration.ofSeconds(20), Duration.ofSeconds(20));
     static final int ROOM_BYTES = 1 << 20;
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     final KeySecret writer = KeySecret.draw(new Random(1));
     final KeySecret reader = KeySecret.draw(new Random(2));
@@ -132,16 +129,6 @@ final class BinaryFixture implements AutoCloseable {
             bytes.putLong(at + 32, i + 1).put(at + 42, (byte) 1);
         }
         return BinaryClient.bytes(bytes);
-    }
-
-    static void await(BooleanSupplier condition) {
-        long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > PATIENCE_NANOS) {
-                throw new AssertionError("waited in vain");
-            }
-            Thread.onSpinWait();
-        }
     }
 
     /** Stops the server as a node does that ends. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.Future;
+import io.windlass.base.client.Await;
 import io.windlass.base.client.BinaryClient;
 import io.windlass.base.client.BinaryClient.Frame;
 import java.io.IOException;
@@ -26,7 +27,7 @@ class BinaryLimitsTest {
             slow.send(new byte[] {'W', 'L'});
             assertTimedOut(silent);
             assertTimedOut(slow);
-            BinaryFixture.await(() -> server.connections() == 0);
+            Await.until(() -> server.connections() == 0);
         }
     }
 
@@ -48,7 +49,7 @@ class BinaryLimitsTest {
                 BinaryClient waiting = server.greeted()) {
             server.service.hold();
             waiting.send(BinaryClient.TRANSFERS, 1, 1, BinaryFixture.commands(1));
-            BinaryFixture.await(() -> server.service.held() == 1);
+            Await.until(() -> server.service.held() == 1);
             try (BinaryClient resting = server.greeted()) {
                 assertTimedOut(resting);
             }
@@ -101,7 +102,7 @@ class BinaryLimitsTest {
             // It stands still with most of the frames in the sockets or not sent.
             int[] seen = {-1};
             long[] since = {0};
-            BinaryFixture.await(() -> stands(server, seen, since));
+            Await.until(() -> stands(server, seen, since));
             assertTrue(seen[0] < frames * BinarySettings.ITEMS_MAX / 2, "" + seen[0]);
             for (int i = 0; i < frames; i++) {
                 assertEquals(i, client.next().expect(BinaryClient.TRANSFERS_REPLY).correlation());
@@ -129,14 +130,14 @@ class BinaryLimitsTest {
             server.room.giveBack(BinaryFixture.ROOM_BYTES - half / 2);
             try (BinaryClient client = server.greeted()) {
                 client.send(Arrays.copyOf(frame, half));
-                BinaryFixture.await(() -> server.room.taken() >= half);
+                Await.until(() -> server.room.taken() >= half);
                 client.send(Arrays.copyOfRange(frame, half, frame.length));
                 assertEquals(BinarySettings.ITEMS_MAX, client.next().items());
-                BinaryFixture.await(() -> server.room.taken() == 0);
+                Await.until(() -> server.room.taken() == 0);
                 client.send(Arrays.copyOf(frame, half));
-                BinaryFixture.await(() -> server.room.taken() > 0);
+                Await.until(() -> server.room.taken() > 0);
             }
-            BinaryFixture.await(() -> server.room.taken() == 0);
+            Await.until(() -> server.room.taken() == 0);
         }
     }
 
@@ -148,11 +149,11 @@ class BinaryLimitsTest {
                 BinaryClient client = server.greeted()) {
             server.service.hold();
             client.send(BinaryClient.TRANSFERS, 1, 1, BinaryFixture.commands(1));
-            BinaryFixture.await(() -> server.service.held() == 1);
+            Await.until(() -> server.service.held() == 1);
             stopped = server.stop();
             assertEquals(2_000, client.next().expect(BinaryClient.GO_AWAY).payload().getInt(0));
             client.send(BinaryClient.TRANSFERS, 1, 2, BinaryFixture.commands(1));
-            BinaryFixture.await(() -> server.service.held() == 2);
+            Await.until(() -> server.service.held() == 2);
             server.service.release();
             assertEquals(2, client.next().expect(BinaryClient.TRANSFERS_REPLY).correlation());
             assertEquals(1, client.next().expect(BinaryClient.TRANSFERS_REPLY).correlation());
@@ -170,7 +171,7 @@ class BinaryLimitsTest {
                 BinaryClient client = server.greeted()) {
             server.service.hold();
             client.send(BinaryClient.TRANSFERS, 1, 1, BinaryFixture.commands(1));
-            BinaryFixture.await(() -> server.service.held() == 1);
+            Await.until(() -> server.service.held() == 1);
             server.stop().await(20, TimeUnit.SECONDS);
             client.next().expect(BinaryClient.GO_AWAY);
             assertEquals(Optional.empty(), client.read());

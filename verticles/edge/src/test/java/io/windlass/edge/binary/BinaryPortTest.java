@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.Unpooled;
+import io.windlass.base.client.Await;
 import io.windlass.base.client.BinaryClient;
 import io.windlass.base.client.BinaryClient.Frame;
 import io.windlass.base.layout.TransferLayout;
@@ -20,7 +21,7 @@ class BinaryPortTest {
 
     @AfterEach
     void stop() {
-        BinaryFixture.await(() -> server.connections() == 0);
+        Await.until(() -> server.connections() == 0);
         server.close();
     }
 
@@ -48,7 +49,7 @@ class BinaryPortTest {
             server.service.hold();
             client.send(BinaryClient.TRANSFERS, 2, 77, BinaryFixture.commands(2));
             client.send(BinaryClient.TRANSFERS, 3, -1, BinaryFixture.commands(3));
-            BinaryFixture.await(() -> server.service.held() == 2);
+            Await.until(() -> server.service.held() == 2);
             server.service.release();
             Frame second = client.next().expect(BinaryClient.TRANSFERS_REPLY);
             assertEquals(-1, second.correlation());
@@ -132,7 +133,7 @@ class BinaryPortTest {
                 assertEquals(ProtocolError.UNAUTHORIZED.number(), client.hello(key).error());
                 assertEquals(Optional.empty(), client.read());
             }
-            BinaryFixture.await(() -> server.connections() == 0);
+            Await.until(() -> server.connections() == 0);
         }
     }
 
@@ -210,9 +211,9 @@ class BinaryPortTest {
         server.service.hold();
         try (BinaryClient client = server.greeted()) {
             client.send(BinaryClient.TRANSFERS, 1, 1, BinaryFixture.commands(1));
-            BinaryFixture.await(() -> server.service.held() == 1);
+            Await.until(() -> server.service.held() == 1);
         }
-        BinaryFixture.await(() -> server.connections() == 0);
+        Await.until(() -> server.connections() == 0);
         server.service.release();
         try (BinaryClient client = server.greeted()) {
             assertEquals(1, client.handles("a")[0]);

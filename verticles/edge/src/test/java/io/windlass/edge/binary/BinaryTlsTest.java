@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.base.client.BinaryClient;
 import io.windlass.edge.listener.TestCertificate;
 import java.io.IOException;
@@ -63,6 +64,6 @@ class BinaryTlsTest {
     void aNewCertificateIsTakenWithoutARestart() throws Exception {
         TestCertificate second = TestCertificate.make(directory, "second");
         second.write(Instant.ofEpochSecond(2));
-        BinaryFixture.await(() -> second.isShownAt(server.port()));
+        Await.until(() -> second.isShownAt(server.port()));
     }
 }

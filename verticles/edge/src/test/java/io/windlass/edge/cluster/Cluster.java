@@ -2,19 +2,17 @@ package io.windlass.edge.cluster;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
+import io.windlass.base.client.Await;
 import io.windlass.base.client.FreePort;
 import io.windlass.edge.listener.Address;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /** Networks of several nodes on this machine, each with a Vert.x and meters of its own. */
 final class Cluster implements AutoCloseable {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private final Map<String, Address> nodes = new HashMap<>();
     private final Map<String, Node> running = new HashMap<>();
@@ -87,18 +85,8 @@ final class Cluster implements AutoCloseable {
     void awaitConnected(String... names) {
         for (String from : names) {
             for (String to : names) {
-                await(() -> from.equals(to) || node(from).network().isReachable(to));
+                Await.until(() -> from.equals(to) || node(from).network().isReachable(to));
             }
-        }
-    }
-
-    static void await(BooleanSupplier condition) {
-        long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > PATIENCE_NANOS) {
-                throw new AssertionError("waited in vain");
-            }
-            Thread.onSpinWait();
         }
     }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.windlass.base.client.Await;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.ports.ReplicaLink;
 import java.io.IOException;
@@ -46,10 +47,10 @@ class PeerFaultTest {
             link.open((node, message) -> {});
             cluster.awaitConnected("a", "b");
             link.send("a", List.of(new byte[] {life}));
-            Cluster.await(() -> !received.isEmpty());
+            Await.until(() -> !received.isEmpty());
             assertEquals(life, received.remove());
             cluster.kill("b");
-            Cluster.await(() -> !cluster.node("a").network().isReachable("b"));
+            Await.until(() -> !cluster.node("a").network().isReachable("b"));
         }
     }
 
@@ -142,7 +143,7 @@ class PeerFaultTest {
             assertEquals(FrameKind.WELCOME, newer.hello(B).next());
             older.awaitEnd();
             newer.send(Frame.of(FrameKind.MESSAGE, 1, new byte[] {7}));
-            Cluster.await(() -> !received.isEmpty());
+            Await.until(() -> !received.isEmpty());
         }
     }
 
@@ -163,7 +164,7 @@ class PeerFaultTest {
         cluster.start("b");
         cluster.awaitConnected("a", "b");
         Outgoing idle = cluster.connection("a", "b");
-        Cluster.await(() -> cluster.node("a").pings("b") > 2 * PeerVerticle.SILENT_TURNS_MAX);
+        Await.until(() -> cluster.node("a").pings("b") > 2 * PeerVerticle.SILENT_TURNS_MAX);
         assertEquals(idle, cluster.connection("a", "b"));
     }
 
@@ -177,14 +178,14 @@ class PeerFaultTest {
             try (RawPeer silent = new RawPeer(listening.accept())) {
                 assertEquals(FrameKind.HELLO, silent.next());
                 silent.send(Frame.of(FrameKind.WELCOME, 0));
-                Cluster.await(() -> link.isReachable("b"));
+                Await.until(() -> link.isReachable("b"));
                 List<byte[]> message = List.of(new byte[1 << 20]);
-                Cluster.await(
+                Await.until(
                         () -> {
                             link.send("b", message);
                             return cluster.node("a").meter("dropped", "b") > 0;
                         });
-                Cluster.await(() -> !link.isReachable("b"));
+                Await.until(() -> !link.isReachable("b"));
             }
         }
     }
@@ -200,7 +201,7 @@ class PeerFaultTest {
         cluster.node("a").network().call("b", List.of(new byte[1]), answers::add);
         cluster.node("a").network().call("c", List.of(new byte[1]), answers::add);
         cluster.node("a").network().call("nobody", List.of(new byte[1]), answers::add);
-        Cluster.await(() -> answers.size() == 3);
+        Await.until(() -> answers.size() == 3);
         assertTrue(answers.stream().allMatch(Optional::isEmpty));
         assertTrue(System.nanoTime() - startNanos < PeerBounds.USUAL.answer().toNanos());
     }
@@ -216,7 +217,7 @@ class PeerFaultTest {
         for (int i = 1; i <= 3; i++) {
             cluster.node("a").network().call("b", List.of(new byte[i]), answers::add);
         }
-        Cluster.await(() -> answers.size() == 3);
+        Await.until(() -> answers.size() == 3);
         assertEquals(List.of(1, 2), List.copyOf(asked));
         assertTrue(cluster.node("a").network().isReachable("b"));
     }
@@ -229,13 +230,13 @@ class PeerFaultTest {
         PeerNetwork network = cluster.node("a").network();
         Queue<Optional<byte[]>> answers = new ConcurrentLinkedQueue<>();
         network.call("b", List.of(new byte[1]), answers::add);
-        Cluster.await(() -> !received.isEmpty());
+        Await.until(() -> !received.isEmpty());
         network.stop().await();
         network.call("b", List.of(new byte[1]), answers::add);
-        Cluster.await(() -> answers.size() == 2);
+        Await.until(() -> answers.size() == 2);
         assertTrue(answers.stream().allMatch(Optional::isEmpty));
         assertFalse(network.isReachable("b"));
-        Cluster.await(() -> !cluster.node("b").network().isReachable("a"));
+        Await.until(() -> !cluster.node("b").network().isReachable("a"));
     }
 
     @Seeds(20)
@@ -259,7 +260,7 @@ class PeerFaultTest {
             }
         }
         link.send("a", List.of(new byte[] {9}));
-        Cluster.await(() -> !received.isEmpty());
+        Await.until(() -> !received.isEmpty());
         assertEquals(List.of((byte) 9), List.copyOf(received));
         assertEquals(between, cluster.connection("c", "a"));
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.ports.ReplicaLink;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,7 @@ class PeerNetworkTest {
             sent.add("a:" + i + ";");
             link.send("b", List.of(bytes(i + ""), bytes(";")));
         }
-        Cluster.await(() -> received.size() == sent.size());
+        Await.until(() -> received.size() == sent.size());
         assertEquals(sent, List.copyOf(received));
     }
 
@@ -55,7 +56,7 @@ class PeerNetworkTest {
         other.open((node, message) -> {});
         other.send("b", List.of(large));
         link.send("b", List.of(bytes("behind")));
-        Cluster.await(() -> !received.isEmpty());
+        Await.until(() -> !received.isEmpty());
         assertArrayEquals(large, whole.remove());
     }
 
@@ -65,7 +66,7 @@ class PeerNetworkTest {
         cluster.node("b").network().serve((node, request, onAnswer) -> onAnswer.accept(request));
         Queue<Optional<byte[]>> answers = new ConcurrentLinkedQueue<>();
         cluster.node("a").network().call("b", List.of(bytes("question")), answers::add);
-        Cluster.await(() -> !answers.isEmpty());
+        Await.until(() -> !answers.isEmpty());
         assertArrayEquals(bytes("question"), answers.remove().orElseThrow());
     }
 
@@ -86,9 +87,9 @@ class PeerNetworkTest {
         // when the node without data gets those of another cluster
         b.hasData("new");
         // then they part, and each knows why
-        Cluster.await(() -> !a.isReachable("b") && !b.isReachable("a"));
-        Cluster.await(() -> a.data().equals(Map.of("b", "new")));
-        Cluster.await(() -> b.data().equals(Map.of("a", "old")));
+        Await.until(() -> !a.isReachable("b") && !b.isReachable("a"));
+        Await.until(() -> a.data().equals(Map.of("b", "new")));
+        Await.until(() -> b.data().equals(Map.of("a", "old")));
         b.hasData("old");
         cluster.awaitConnected("a", "b");
     }
@@ -97,7 +98,7 @@ class PeerNetworkTest {
     void aNodeKnowsHowFarTheClocksAreApart() {
         connected();
         PeerNetwork a = cluster.node("a").network();
-        Cluster.await(() -> a.clocks().aheadNanos().keySet().equals(Set.of("a", "b")));
+        Await.until(() -> a.clocks().aheadNanos().keySet().equals(Set.of("a", "b")));
         long ahead = a.clocks().aheadNanos().get("b");
         assertTrue(Math.abs(ahead) < 500_000_000L, "one machine has one clock: " + ahead);
     }
@@ -109,9 +110,9 @@ class PeerNetworkTest {
         Queue<String> asked = new ConcurrentLinkedQueue<>();
         cluster.node("b").network().serve((node, request, onAnswer) -> asked.add(node));
         cluster.node("a").network().call("b", List.of(bytes("question")), answers::add);
-        Cluster.await(() -> !asked.isEmpty());
+        Await.until(() -> !asked.isEmpty());
         cluster.kill("b");
-        Cluster.await(() -> !answers.isEmpty());
+        Await.until(() -> !answers.isEmpty());
         assertEquals(Optional.empty(), answers.remove());
         assertFalse(cluster.node("a").network().isReachable("b"));
     }

@@ -3,6 +3,7 @@ package io.windlass.edge.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.windlass.base.client.Await;
 import io.windlass.edge.listener.TestAuthority;
 import io.windlass.edge.listener.TestCertificate;
 import io.windlass.kernel.ports.ReplicaLink;
@@ -15,12 +16,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that know each other by the authority that has signed their certificates. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Tag("slow")
 class PeerTlsTest {
     @TempDir private Path directory;
     private final Cluster cluster = new Cluster("a", "b", "c");
@@ -46,7 +49,7 @@ class PeerTlsTest {
         ReplicaLink link = cluster.node("a").network().link(1);
         link.open((node, message) -> {});
         link.send("b", List.of(new byte[5 << 20], new byte[1]));
-        Cluster.await(() -> !received.isEmpty());
+        Await.until(() -> !received.isEmpty());
         assertEquals((5 << 20) + 1, received.remove());
     }
 

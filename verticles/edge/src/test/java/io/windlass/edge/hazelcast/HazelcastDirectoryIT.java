@@ -2,6 +2,7 @@ package io.windlass.edge.hazelcast;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ class HazelcastDirectoryIT {
             node = start(taken.getLocalPort(), ports);
             node.directory.announce(PARTITION, 1);
 
-            TestNode.await(() -> complaints.count() > 0);
+            Await.until(() -> complaints.count() > 0);
 
             assertEquals(Optional.empty(), node.directory.leader(PARTITION));
             assertEquals(1, complaints.count());

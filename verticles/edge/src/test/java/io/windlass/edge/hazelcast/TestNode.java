@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.windlass.base.client.Await;
 import io.windlass.base.client.FreePort;
 import io.windlass.edge.hosting.Directory;
 import io.windlass.edge.listener.Address;
@@ -14,16 +15,11 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A node of a cluster on this machine that has nothing but its directory. */
 final class TestNode implements AutoCloseable {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(120);
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     final Directory directory;
     final int port;
@@ -56,23 +52,13 @@ final class TestNode implements AutoCloseable {
         return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
     }
 
-    static void await(BooleanSupplier condition) {
-        long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > PATIENCE_NANOS) {
-                throw new AssertionError("waited in vain");
-            }
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
-    }
-
     /** Waits until this node sees {@code count} members, including itself. */
     void awaitMembers(int count) {
-        await(() -> members() == count);
+        Await.until(() -> members() == count);
     }
 
     void awaitLeader(int partition, TestNode leader) {
-        await(() -> directory.leader(partition).equals(Optional.of(name(leader.port))));
+        Await.until(() -> directory.leader(partition).equals(Optional.of(name(leader.port))));
     }
 
     int members() {

@@ -3,6 +3,7 @@ package io.windlass.edge.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.base.client.RawClient;
 import io.windlass.kernel.answer.Unavailable;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Batches over a real socket, as one object and as a stream of lines. */
@@ -129,6 +131,7 @@ class BatchTest {
         assertTrue(lines.get(3).contains("t-4"), lines.get(3));
     }
 
+    @Tag("slow")
     @Test
     void aStreamEndsWithTheLineThatIsTooMuch() throws IOException {
         client.send(LINES);
@@ -160,8 +163,8 @@ class BatchTest {
         String lines = (add("t-1", 1) + "\n").repeat(1_000);
         Thread writer = new Thread(() -> flood(lines));
         writer.start();
-        ServerFixture.await(server.service::holdsACall);
-        ServerFixture.await(this::isStuck);
+        Await.until(server.service::holdsACall);
+        Await.until(this::isStuck);
         int heldBack = server.service.itemsSeen();
         assertTrue(heldBack <= 8_192 + 2_048, "read on to " + heldBack);
         gate.complete(null);

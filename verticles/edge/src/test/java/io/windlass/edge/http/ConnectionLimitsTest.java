@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.base.client.RawClient;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.Quota;
@@ -45,7 +46,7 @@ class ConnectionLimitsTest {
     void stop() {
         server.ifPresent(
                 started -> {
-                    ServerFixture.await(() -> started.connections() == 0);
+                    Await.until(() -> started.connections() == 0);
                     started.close();
                     assertEquals(List.of(), started.complaints());
                 });
@@ -147,7 +148,7 @@ class ConnectionLimitsTest {
     void moreConnectionsOfOneAddressAreClosedAndTheOthersServed() throws Exception {
         connections = 1_000;
         moreConnectionsThanAllowedAreClosedAndTheOthersServed();
-        ServerFixture.await(() -> server.orElseThrow().addresses() == 0);
+        Await.until(() -> server.orElseThrow().addresses() == 0);
     }
 
     @Test
@@ -167,7 +168,7 @@ class ConnectionLimitsTest {
             assertEquals(200, client.get("/health/live").read().status());
         }
         clients.get(0).close();
-        ServerFixture.await(() -> server.orElseThrow().connections() < CONNECTIONS);
+        Await.until(() -> server.orElseThrow().connections() < CONNECTIONS);
         try (RawClient next = connect()) {
             assertEquals(200, next.get("/health/live").read().status());
         }
@@ -186,7 +187,7 @@ class ConnectionLimitsTest {
             console.send(UPGRADE.replace("\n", "\r\n"));
             assertEquals(101, console.read().status());
             assertTrue(silent.isEnded());
-            ServerFixture.await(() -> server.orElseThrow().connections() == 1);
+            Await.until(() -> server.orElseThrow().connections() == 1);
             assertEquals(2, console.bytes(2).length);
         }
     }
@@ -232,10 +233,10 @@ class ConnectionLimitsTest {
             assertEquals(404, second.send(piece("}") + "0\r\n\r\n").get(PATH).read().status());
             assertEquals(201, first.send(piece("}") + "0\r\n\r\n").read().status());
         }
-        ServerFixture.await(() -> server.orElseThrow().bodyBytes() == 0);
+        Await.until(() -> server.orElseThrow().bodyBytes() == 0);
         try (RawClient gone = beginBody()) {
             gone.reset();
-            ServerFixture.await(() -> server.orElseThrow().bodyBytes() == 0);
+            Await.until(() -> server.orElseThrow().bodyBytes() == 0);
         }
         try (RawClient next = beginBody()) {
             assertEquals(200, next.send(piece("}") + "0\r\n\r\n").read().status());
@@ -248,10 +249,10 @@ class ConnectionLimitsTest {
         CompletableFuture<Void> gate = server.orElseThrow().service.holdNext();
         try (RawClient client = beginBody()) {
             client.send(piece("}") + "0\r\n\r\n");
-            ServerFixture.await(server.orElseThrow().service::holdsACall);
+            Await.until(server.orElseThrow().service::holdsACall);
             assertEquals(1_024, server.orElseThrow().bodyBytes());
             client.reset();
-            ServerFixture.await(() -> server.orElseThrow().bodyBytes() == 0);
+            Await.until(() -> server.orElseThrow().bodyBytes() == 0);
         }
         gate.complete(null);
         assertEquals(200, status(body(200)));
@@ -261,7 +262,7 @@ class ConnectionLimitsTest {
     private RawClient beginBody() throws IOException {
         RawClient client = connect();
         client.send(head("Transfer-Encoding: chunked") + piece("{") + piece(" "));
-        ServerFixture.await(() -> server.orElseThrow().bodyBytes() == 1_024);
+        Await.until(() -> server.orElseThrow().bodyBytes() == 1_024);
         return client;
     }
 

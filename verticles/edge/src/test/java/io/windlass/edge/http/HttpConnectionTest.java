@@ -5,6 +5,7 @@ import static io.windlass.edge.http.HttpVerticleTest.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.base.client.RawClient;
 import io.windlass.base.client.RawClient.Response;
 import java.net.URI;
@@ -52,7 +53,7 @@ class HttpConnectionTest {
                     .append(add(1));
         }
         client.send(requests + "GET /nowhere HTTP/1.1\r\nHost: x\r\n\r\n");
-        ServerFixture.await(server.service::holdsACall);
+        Await.until(server.service::holdsACall);
         gate.complete(null);
         for (int i = 1; i <= 20; i++) {
             assertEquals("{\"id\":\"visits\",\"value\":" + i + "}", client.read().body());
@@ -64,7 +65,7 @@ class HttpConnectionTest {
     void oneWaitingClientHoldsUpNobodyElse() throws Exception {
         CompletableFuture<Void> gate = server.service.holdNext();
         client.post(ADD, add(1));
-        ServerFixture.await(server.service::holdsACall);
+        Await.until(server.service::holdsACall);
         try (RawClient other = server.connect()) {
             assertEquals(200, other.get("/v1/counters/visits").read().status());
         }
@@ -157,7 +158,7 @@ class HttpConnectionTest {
     void aClientThatResetsLeavesNoTrace() throws Exception {
         CompletableFuture<Void> gate = server.service.holdNext();
         client.post(ADD, add(1));
-        ServerFixture.await(server.service::holdsACall);
+        Await.until(server.service::holdsACall);
         client.reset();
         RawClient halfway = server.connect();
         halfway.send("POST " + ADD + " HTTP/1.1\r\nHost: x\r\nContent-Length: 50\r\n\r\n{");

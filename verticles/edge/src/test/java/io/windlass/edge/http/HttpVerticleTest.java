@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.base.client.RawClient;
 import io.windlass.base.client.RawClient.Response;
 import io.windlass.edge.listener.InternalErrors;
@@ -195,9 +196,9 @@ public class HttpVerticleTest {
                         "Transfer-Encoding: chunked",
                         "Content-Type: application/json");
         client.send(head + "\r\n\r\n1\r\n{\r\n1\r\n \r\n");
-        ServerFixture.await(() -> server.bodyBytes() > 0);
+        Await.until(() -> server.bodyBytes() > 0);
         assertEquals(500, client.send("1\r\n}\r\n0\r\n\r\n").read().status());
-        ServerFixture.await(() -> server.bodyBytes() == 0);
+        Await.until(() -> server.bodyBytes() == 0);
     }
 
     @Test

@@ -23,13 +23,10 @@ import io.windlass.kernel.answer.Unavailable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.slf4j.LoggerFactory;
 
 /** A server on one event loop that serves counters, with its log. */
 public final class ServerFixture implements AutoCloseable {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     final CounterFeature feature = new CounterFeature();
     final CounterService service = new CounterService(feature);
@@ -133,16 +130,6 @@ public final class ServerFixture implements AutoCloseable {
                 .filter(event -> event.getLevel().isGreaterOrEqual(Level.WARN))
                 .map(ILoggingEvent::toString)
                 .toList();
-    }
-
-    static void await(BooleanSupplier condition) {
-        long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > PATIENCE_NANOS) {
-                throw new AssertionError("waited in vain");
-            }
-            Thread.onSpinWait();
-        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.windlass.edge.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.windlass.base.client.Await;
 import io.windlass.base.client.RawClient;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.Quota;
@@ -32,7 +33,7 @@ class SlowClientTest {
                 RawClient client = server.connect()) {
             // a write that waits for the server ends when that closes the connection
             assertThrows(IOException.class, () -> sendForEver(client));
-            ServerFixture.await(() -> server.connections() == 0);
+            Await.until(() -> server.connections() == 0);
             assertEquals(1, server.complaints().size());
         }
     }

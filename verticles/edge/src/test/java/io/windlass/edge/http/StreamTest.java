@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.base.client.RawClient;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.KeySecret;
@@ -36,7 +37,7 @@ class StreamTest {
 
     @AfterEach
     void stop() {
-        ServerFixture.await(() -> server.connections() == 0);
+        Await.until(() -> server.connections() == 0);
         server.close();
         assertEquals(List.of(), server.complaints());
     }
@@ -107,7 +108,7 @@ class StreamTest {
             for (int i = 0; i < max + 10; i++) {
                 client.send(put(Integer.toString(i), "{}"));
             }
-            ServerFixture.await(() -> server.service.gates() == 10);
+            Await.until(() -> server.service.gates() == 10);
             // A whole round trip later still nobody has taken the rest.
             try (RawClient other = server.connect()) {
                 other.get("/health/live").read();
@@ -156,7 +157,7 @@ class StreamTest {
                     isOpen = false;
                 }
             }
-            ServerFixture.await(() -> small.connections() == 0);
+            Await.until(() -> small.connections() == 0);
             assertEquals(List.of(), small.complaints());
         }
     }

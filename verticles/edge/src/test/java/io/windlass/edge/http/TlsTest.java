@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.windlass.base.client.Await;
 import io.windlass.base.client.RawClient;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.Quota;
@@ -80,6 +81,6 @@ class TlsTest {
     void aNewCertificateIsTakenWithoutARestart() throws Exception {
         TestCertificate second = TestCertificate.make(directory, "second");
         second.write(Instant.ofEpochSecond(2));
-        ServerFixture.await(() -> second.isShownAt(server.port()));
+        Await.until(() -> second.isShownAt(server.port()));
     }
 }

@@ -37,6 +37,11 @@ public record TestCertificate(Path directory, KeyStore store, X509Certificate ce
     static void keytool(Path store, String... arguments) throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+        // Protecting the store and optimizing keytool's code would take most of its time.
+        command.add("-J-XX:TieredStopAtLevel=1");
+        for (String step : List.of("keyPbe", "certPbe", "mac")) {
+            command.add("-J-Dkeystore.pkcs12." + step + "IterationCount=1");
+        }
         command.addAll(List.of(arguments));
         command.addAll(List.of("-keyalg", "EC", "-storetype", "PKCS12"));
         command.addAll(List.of("-storepass", new String(PASSWORD), "-keystore", store.toString()));

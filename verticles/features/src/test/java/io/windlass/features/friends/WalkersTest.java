@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * change. Whenever it is quiet, each client must show exactly the nearby friends that a brute-force
  * comparison finds.
  */
+@Tag("slow")
 class WalkersTest {
     private static final List<Precision> PRECISIONS = List.of(Precision.values());
     private static final int SEEDS = 60;

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HotelContractTest {
@@ -45,6 +46,7 @@ class HotelContractTest {
     }
 
     /** The answers of wallet and payments are met in the tests of paid stays. */
+    @Tag("slow")
     @Test
     void aRunMeetsAllThereIs() {
         assertEquals(

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PaymentContractTest {
@@ -39,6 +40,7 @@ class PaymentContractTest {
         GoldenEvents.check(feature, Path.of("src/test/resources/golden/payment/events.txt"));
     }
 
+    @Tag("slow")
     @Test
     void runsMeetEveryKindOfAnswer() {
         assertEquals(Set.of(), FeatureContract.answersNotMet(feature, 20, 2_000));

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class QueueContractTest {
@@ -32,6 +33,7 @@ class QueueContractTest {
         GoldenEvents.check(feature, Path.of("src/test/resources/golden/queue/events.txt"));
     }
 
+    @Tag("slow")
     @Test
     void aRunMeetsAllThereIs() {
         assertEquals(Set.of(), FeatureContract.eventsNotMet(feature, 60, 2_000));

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ArchiveTest {
@@ -39,6 +40,7 @@ class ArchiveTest {
     }
 
     /** A client that chooses ids can choose ones whose hashes are equal, or nearly. */
+    @Tag("slow")
     @Test
     void rowsAreFoundWhateverTheirHashesAre() throws IOException {
         List<LongUnaryOperator> hashings =

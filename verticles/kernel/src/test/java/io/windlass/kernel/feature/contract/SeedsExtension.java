@@ -15,7 +15,6 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 /** Runs a method annotated with {@link Seeds} once for each seed. */
 final class SeedsExtension implements TestTemplateInvocationContextProvider {
     private static final String ONE_SEED = "seed";
-    private static final String MULTIPLIER = "windlass.seeds";
     private static final String FIRST = "windlass.first";
 
     @Override
@@ -33,7 +32,7 @@ final class SeedsExtension implements TestTemplateInvocationContextProvider {
         int count = context.getRequiredTestMethod().getAnnotation(Seeds.class).value();
         // Mixed, because the first draws of java.util.Random hardly differ for 1, 2, 3.
         long first = Long.getLong(FIRST, 1L);
-        return LongStream.range(first, first + count * Long.getLong(MULTIPLIER, 1L))
+        return LongStream.range(first, first + SeedCount.of(count, Long.MAX_VALUE))
                 .map(Hashes::mix)
                 .mapToObj(Run::new);
     }
