@@ -1,0 +1,262 @@
+package io.windlass.server.production;
+
+import static io.windlass.server.production.ProductionCluster.NODES;
+import static io.windlass.server.production.ProductionCluster.host;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.base.client.Await;
+import io.windlass.base.client.FreePort;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.server.it.Bodies;
+import io.windlass.server.it.Client;
+import io.windlass.server.it.LivePhone;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The main flow of every system, and the real clients, against the production profile. */
+@Tag("quick")
+class ProductionIT {
+    private static final int ONE = 1;
+    private static final int OTHER = 2;
+
+    @TempDir private static Path directory;
+    private static ProductionCluster cluster;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = new ProductionCluster(directory);
+        cluster.start();
+        // The first request to a group may get 503 while all nodes create it.
+        for (MainFlow flow : List.of(MainFlow.LEADERBOARD, MainFlow.QUEUE, MainFlow.METRICS)) {
+            flow.runToEnd(cluster.client(1, ProductionCluster.OPERATOR), "first");
+        }
+    }
+
+    @AfterEach
+    void noNodeHasFailed() {
+        cluster.assertSound();
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aMainFlowHasItsEffectOnceAndForItsTenantAlone(MainFlow flow) {
+        String id = flow.name().toLowerCase(Locale.ROOT);
+        MainFlow.Refused anonymous =
+                assertThrows(MainFlow.Refused.class, () -> flow.run(cluster.anonymous(1), id));
+        assertEquals(401, anonymous.status());
+
+        flow.runToEnd(cluster.client(1, ONE), id);
+        flow.awaitEffect(cluster.client(2, ONE), id);
+        assertThrows(AssertionError.class, () -> flow.verify(cluster.client(2, OTHER), id));
+
+        flow.runToEnd(cluster.client(2, OTHER), id);
+        flow.runToEnd(cluster.client(3, ONE), id);
+        for (int node : NODES) {
+            flow.awaitEffect(cluster.client(node, ONE), id);
+            flow.awaitEffect(cluster.client(node, OTHER), id);
+        }
+    }
+
+    @Test
+    void aNewClusterWritesTheNewestFormat() {
+        String newest = Integer.toString(FormatFeature.NEWEST);
+        for (int node : NODES) {
+            Client operator = cluster.client(node, ProductionCluster.OPERATOR);
+            Await.untilAsserted(() -> operator.get("/v1/info").has("/format", newest));
+        }
+    }
+
+    @Test
+    void curlMovesMoneyIntoEveryPartitionAndTheBooksBalance() {
+        curl(1, "PUT", "/v1/accounts/mint", "{\"currency\":\"USD\",\"overdraft_limit\":\"99\"}");
+        Client http = cluster.client(3, ONE);
+        Set<String> partitions = new TreeSet<>();
+        for (int i = 0; i < 12; i++) {
+            String account = "/v1/accounts/saver" + i;
+            curl(1 + i % 3, "PUT", account, Bodies.account("customer"));
+            curl(2, "POST", "/v1/transfers", Bodies.transfer("mint", "saver" + i, "2.50", "t" + i));
+            String position =
+                    http.get(account + "?consistency=strong")
+                            .has("/posted", "2.50")
+                            .at("/last_position");
+            partitions.add(position.substring(0, position.indexOf(':')));
+        }
+        assertEquals(Set.of("1", "2", "3", "4"), partitions);
+        http.get("/v1/accounts/mint?consistency=strong").has("/posted", "-30.00");
+        http.get("/v1/audit/trial-balance").expect(200).has("/balanced", "true");
+    }
+
+    @Test
+    void redisCliKeepsALeaderboardForEachTenant() {
+        assertEquals("2", redis(1, ONE, "ZADD race 10 ann 30 ben"));
+        assertEquals("35", redis(2, ONE, "ZINCRBY race 25 ann"));
+        assertEquals("1", redis(3, OTHER, "ZADD race 7 cy"));
+        Await.untilAsserted(() -> assertEquals("ann\nben", redis(3, ONE, "ZREVRANGE race 0 -1")));
+        cluster.client(1, OTHER)
+                .get("/v1/leaderboards/race?consistency=strong")
+                .has("/total", "1")
+                .has("/entries/0/user", "cy");
+    }
+
+    @Test
+    void aPhoneSeesAFriendMoveWhoIsConnectedToAnotherNode() throws InterruptedException {
+        cluster.client(1, ONE).put("/v1/users/eve/friends/max", "{}").expect(201);
+        LivePhone eve = LivePhone.of(cluster.client(2, ONE), "eve");
+        LivePhone max = LivePhone.of(cluster.client(3, ONE), "max");
+        eve.moveTo(37.5, 127);
+        eve.await("snapshot", "");
+        max.moveTo(37.51, 127);
+        assertEquals(1112.3, eve.await("moved", "max").path("distance_m").asDouble());
+        eve.hangUp();
+        max.hangUp();
+    }
+
+    @Test
+    void kafkaClientsProduceAndConsumeAsAGroup() throws Exception {
+        cluster.client(1, ONE).put("/v1/topics/orders", "{\"partitions\":4}").expect(201);
+        Set<String> sent = new TreeSet<>();
+        StringSerializer writer = new StringSerializer();
+        try (var producer = new KafkaProducer<>(kafka(2), writer, writer)) {
+            for (int i = 0; i < 20; i++) {
+                producer.send(new ProducerRecord<>("orders", "key" + i, "order " + i)).get();
+                sent.add("order " + i);
+            }
+        }
+        Map<String, Object> settings = kafka(3);
+        settings.putAll(Map.of("group.id", "shipping", "auto.offset.reset", "earliest"));
+        StringDeserializer reader = new StringDeserializer();
+        try (var consumer = new KafkaConsumer<>(settings, reader, reader)) {
+            consumer.subscribe(List.of("orders"));
+            List<String> read = new ArrayList<>();
+            Await.until(
+                    () -> {
+                        consumer.poll(Duration.ofMillis(100)).forEach(one -> read.add(one.value()));
+                        return read.size() >= sent.size();
+                    });
+            assertEquals(List.copyOf(sent), read.stream().sorted().toList());
+            consumer.commitSync();
+        }
+        JsonNode group =
+                cluster.client(1, ONE).get("/v1/groups/shipping?consistency=strong").json();
+        assertEquals(20, group.findValues("committed").stream().mapToInt(JsonNode::asInt).sum());
+        cluster.client(1, OTHER).get("/v1/topics/orders").expect(404);
+    }
+
+    @Test
+    void prometheusWritesSamplesAndAmtoolSeesTheAlertOnThem() throws IOException {
+        String access =
+                "authorization: {credentials: %s}, tls_config: {ca_file: %s}"
+                        .formatted(cluster.key(ONE), cluster.authority());
+        String own = "127.0.0.1:" + FreePort.next();
+        Files.writeString(directory.resolve("amtool.yml"), "{" + access + "}");
+        Files.writeString(
+                directory.resolve("prometheus.yml"),
+                """
+                scrape_configs:
+                  - job_name: self
+                    scrape_interval: 1s
+                    static_configs: [{targets: ["%s"]}]
+                remote_write:
+                  - {url: "%s/api/v1/write", queue_config: {batch_send_deadline: 200ms}, %s}
+                """
+                        .formatted(own, cluster.address(1), access));
+        String rule = "{name: up, interval: 1s, rules: [{alert: Seen, expr: 'up{job=\"self\"}'}]}";
+        cluster.client(2, ONE).send("PUT", "/v1/alert-rules/up", "text/yaml", rule).expect(200);
+        Process prometheus =
+                new ProcessBuilder(
+                                "prometheus",
+                                "--config.file=prometheus.yml",
+                                "--storage.tsdb.path=prometheus",
+                                "--web.listen-address=" + own)
+                        .directory(directory.toFile())
+                        .redirectError(directory.resolve("prometheus.log").toFile())
+                        .start();
+        try {
+            String up = "/api/v1/query?query=up%7Bjob=%22self%22%7D";
+            Await.untilAsserted(
+                    () -> cluster.client(3, ONE).get(up).has("/data/result/0/value/1", "1"));
+            cluster.client(3, OTHER).get(up).expect(200).has("/data/result/0/value/1", "");
+            String amtool =
+                    "amtool --http.config.file=amtool.yml alert query --alertmanager.url="
+                            + cluster.address(3);
+            Await.until(
+                    () -> Commands.run(directory, amtool.split(" ", -1)),
+                    alerts -> alerts.contains("Seen"));
+        } finally {
+            prometheus.destroyForcibly().onExit().join();
+        }
+    }
+
+    private static void curl(int node, String method, String path, String body) {
+        Commands.run(
+                directory,
+                "curl",
+                "--fail-with-body",
+                "--silent",
+                "--cacert",
+                cluster.authority().toString(),
+                "--oauth2-bearer",
+                cluster.key(ONE),
+                "--request",
+                method,
+                "--json",
+                body,
+                cluster.address(node) + path);
+    }
+
+    private static String redis(int node, int tenant, String command) {
+        String line =
+                "redis-cli --tls --cacert tls/authority.crt -h %s -p %d --no-auth-warning -a %s %s"
+                        .formatted(host(node), cluster.redisPort(), cluster.key(tenant), command);
+        return Commands.run(directory, line.split(" ", -1));
+    }
+
+    private static Map<String, Object> kafka(int node) {
+        String login =
+                "org.apache.kafka.common.security.plain.PlainLoginModule required"
+                        + " username=\"any\" password=\"%s\";".formatted(cluster.key(ONE));
+        return new HashMap<>(
+                Map.of(
+                        "bootstrap.servers",
+                        host(node) + ":" + cluster.kafkaPort(),
+                        "security.protocol",
+                        "SASL_SSL",
+                        "sasl.mechanism",
+                        "PLAIN",
+                        "sasl.jaas.config",
+                        login,
+                        "ssl.truststore.type",
+                        "PEM",
+                        "ssl.truststore.location",
+                        cluster.authority().toString()));
+    }
+}
