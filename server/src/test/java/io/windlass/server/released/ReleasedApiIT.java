@@ -1,0 +1,25 @@
+package io.windlass.server.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.server.it.Launch;
+import io.windlass.server.it.RunningServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code OpenApiIT} holds a node to its own document; this holds that to the released one. */
+@Tag("quick")
+class ReleasedApiIT {
+    @Test
+    void everyReleasedRouteFieldAndAnswerMemberIsStillThere(@TempDir Path data) throws IOException {
+        try (RunningServer server = Launch.on(data).startReady()) {
+            JsonNode current = server.client().get("/openapi.json").expect(200).json();
+            assertEquals(List.of(), ApiBreaks.between(ApiBreaks.releasedDocument(), current));
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package io.windlass.server.released;
+
+import static io.windlass.server.production.ProductionCluster.NODES;
+import static io.windlass.server.production.ProductionCluster.OPERATOR;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.base.client.Await;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.server.it.Client;
+import io.windlass.server.it.Launch;
+import io.windlass.server.production.MainFlow;
+import io.windlass.server.production.ProductionCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Upgrades a cluster of each released version node by node, as the manual says, under traffic of
+ * every system. One node goes back on the way, and old and new nodes take turns to lead.
+ */
+@Tag("long")
+class UpgradeIT {
+    private static final int TENANT = 1;
+
+    private final Set<Integer> upgraded = ConcurrentHashMap.newKeySet();
+    private final List<FlowTraffic> traffic = new ArrayList<>();
+
+    @TempDir private Path directory;
+    private ProductionCluster cluster;
+    private Release release;
+
+    /** Whether a node of the old version is left. */
+    private boolean isMixed = true;
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+        traffic.forEach(FlowTraffic::stop);
+    }
+
+    /** With one partition, format 2 nodes served most systems without ever raising the format. */
+    @ParameterizedTest
+    @CsvSource({"FORMAT_1, 4", "FORMAT_2, 4", "FORMAT_2, 1"})
+    void noNodeEndsAndNoAcknowledgedWriteIsLost(Release from, int partitions) throws Exception {
+        release = from;
+        cluster = new ProductionCluster(directory);
+        Path checkout = from.checkout();
+        UnaryOperator<Launch> newer =
+                launch -> launch.with("groups.money.partitions=" + partitions);
+        UnaryOperator<Launch> older = launch -> newer.apply(launch).from(checkout);
+        cluster.start(older);
+        for (MainFlow flow : MainFlow.values()) {
+            traffic.add(new FlowTraffic(flow, () -> serving(flow)));
+        }
+        awaitTraffic();
+
+        upgrade(1, newer);
+        upgraded.remove(1);
+        cluster.restart(1, older);
+        awaitTraffic();
+        upgrade(1, newer);
+        upgrade(2, newer);
+        Client operator = cluster.client(1, OPERATOR);
+        operator.post("/v1/cluster/format", "").expect(200).has("/format", "" + from.format());
+        isMixed = false;
+        cluster.restart(3, newer);
+        upgraded.add(3);
+
+        String newest = Integer.toString(FormatFeature.NEWEST);
+        assertTrue(operator.get("/v1/info").json().path("format").asInt() < FormatFeature.NEWEST);
+        Await.untilAsserted(() -> operator.post("/v1/cluster/format", "").has("/format", newest));
+        awaitTraffic();
+        traffic.forEach(FlowTraffic::stop);
+        verify();
+    }
+
+    /** Upgrades a node, and waits for traffic while it follows and while it leads. */
+    private void upgrade(int node, UnaryOperator<Launch> newer) throws IOException {
+        cluster.restart(node, newer);
+        upgraded.add(node);
+        awaitTraffic();
+        Await.until(
+                () -> {
+                    for (int other : NODES) {
+                        if (other != node) {
+                            cluster.client(other, OPERATOR).post("/v1/cluster/handover", "");
+                        }
+                    }
+                    return partitions(node).path(0).path("role").asText();
+                },
+                "leading"::equals);
+        awaitTraffic();
+    }
+
+    /** What the old version serves goes on; what it lacks is refused until no node runs it. */
+    private void awaitTraffic() {
+        traffic.forEach(FlowTraffic::beginPhase);
+        for (FlowTraffic one : traffic) {
+            if (one.flow().format() <= release.format() || !isMixed) {
+                one.awaitRun();
+            } else if (!upgraded.isEmpty()) {
+                one.awaitRefusal();
+                assertEquals(List.of(), one.acknowledged());
+            }
+        }
+        cluster.assertSound();
+        traffic.forEach(FlowTraffic::beginPhase);
+    }
+
+    private void verify() {
+        for (FlowTraffic one : traffic) {
+            List<String> ids = one.acknowledged();
+            for (int i = 0; i < ids.size(); i++) {
+                one.flow().awaitEffect(cluster.client(NODES.get(i % 3), TENANT), ids.get(i));
+            }
+            System.out.println(release + ": " + ids.size() + " runs of " + one.flow());
+        }
+        cluster.client(1, TENANT).get("/v1/audit/trial-balance").has("/balanced", "true");
+        for (JsonNode partition : partitions(1)) {
+            String digest = "/v1/audit/digest?partition=" + partition.path("partition").asText();
+            Await.until(
+                    () ->
+                            NODES.stream()
+                                    .map(node -> cluster.client(node, OPERATOR).get(digest))
+                                    .map(got -> got.expect(200).body())
+                                    .distinct()
+                                    .toList(),
+                    digests -> digests.size() == 1);
+        }
+        cluster.assertSound();
+    }
+
+    private JsonNode partitions(int node) {
+        return cluster.client(node, OPERATOR).get("/v1/info").expect(200).json().path("partitions");
+    }
+
+    /** The nodes that have a flow's routes. */
+    private List<Client> serving(MainFlow flow) {
+        return NODES.stream()
+                .filter(node -> flow.format() <= release.format() || upgraded.contains(node))
+                .map(node -> cluster.client(node, TENANT))
+                .toList();
+    }
+}
