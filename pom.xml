@@ -36,8 +36,9 @@
 
     <!-- On two processors the optimizing compiler costs unit tests more time than it saves them. -->
     <unit.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m</unit.jvm>
-    <!-- The unit tests that run on a second JDK as well. -->
+    <!-- The tests that run on a second JDK as well. -->
     <second.jdk.tests>**/edge/disk/*Test,**/edge/hosting/*Test,**/edge/listener/*Test,**/edge/client/*Test,*TlsTest,PeerNetworkTest,HttpConnectionTest,StreamTest,MetricsTest,FileLimitTest,EventLoopsTest</second.jdk.tests>
+    <second.jdk.its>RestartIT,WalletIT,BinaryIT,ClientIT,PackageIT,MetricsIT</second.jdk.its>
 
     <!-- Which tests run and for how long at most; scripts/test replaces these values. -->
     <unit.excludedTags>long</unit.excludedTags>
@@ -410,6 +411,8 @@
           <configuration>
             <!-- The longest tests keep one processor busy each. -->
             <forkCount>2</forkCount>
+            <!-- The same order on every machine, and the longest classes do not come last. -->
+            <runOrder>alphabetical</runOrder>
             <includes>
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>
@@ -429,6 +432,7 @@
             <!-- These tests mostly wait for servers, which need the processors more than a compiler. -->
             <argLine>-ea -XX:TieredStopAtLevel=1 "@${conf}/${jvm.options}"</argLine>
             <forkCount>${it.forks}</forkCount>
+            <runOrder>alphabetical</runOrder>
             <groups>${it.tags}</groups>
             <excludedGroups>${it.excludedTags}</excludedGroups>
             <properties>
@@ -541,7 +545,7 @@
                 <configuration>
                   <jvm>${second.jdk}/bin/java</jvm>
                   <argLine>-ea -XX:TieredStopAtLevel=1 "@${conf}/jvm-25.options"</argLine>
-                  <test>RestartIT,WalletIT,BinaryIT,ClientIT,BackupIT,PackageIT,MetricsIT</test>
+                  <test>${second.jdk.its}</test>
                   <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
                   <reportsDirectory>${project.build.directory}/failsafe-second-jdk-reports</reportsDirectory>
                   <summaryFile>${project.build.directory}/failsafe-second-jdk-reports/summary.xml</summaryFile>

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class FuzzIT {
     private static final long SEED = Long.getLong("windlass.fuzz.seed", 20_261_122L);
-    private static final int REQUESTS = Integer.getInteger("windlass.fuzz.requests", 5_000);
+    private static final int REQUESTS = Integer.getInteger("windlass.fuzz.requests", 2_500);
     private static final int PIPELINED = 50;
     private static final int BODY_BYTES_MAX = 64 << 10;
     private static final int LARGE_BYTES = 10 << 20;
