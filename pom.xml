@@ -44,7 +44,8 @@
     <unit.excludedTags>long</unit.excludedTags>
     <it.tags/>
     <it.excludedTags>long</it.excludedTags>
-    <it.forks>3</it.forks>
+    <!-- With three on two processors, two clusters can keep a third node from starting. -->
+    <it.forks>2</it.forks>
     <!-- Whether tests with @Execution(CONCURRENT) run side by side within a class. -->
     <it.parallel>false</it.parallel>
     <test.timeout.seconds>600</test.timeout.seconds>
@@ -57,7 +58,7 @@
       junit.jupiter.extensions.autodetection.include=io.windlass.*
       junit.jupiter.execution.parallel.enabled=${it.parallel}
       junit.jupiter.execution.parallel.config.strategy=fixed
-      junit.jupiter.execution.parallel.config.fixed.parallelism=${it.forks}
+      junit.jupiter.execution.parallel.config.fixed.parallelism=3
     </junit.configuration>
 
     <!-- What only the default build checks; the profiles below replace these values. -->

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeoutException;
 
 /** A server process of a test: its output, its address and its exit. */
 public final class RunningServer implements AutoCloseable {
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int PATIENCE_SECONDS = 180;
     private static final String READY = "ready ";
 
     private final long startNanos = System.nanoTime();
@@ -42,6 +42,7 @@ public final class RunningServer implements AutoCloseable {
             address.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
             return this;
         } catch (InterruptedException | ExecutionException | TimeoutException e) {
+            process.destroyForcibly();
             throw new AssertionError("the server did not become ready:\n" + stderr(), e);
         }
     }
