@@ -168,7 +168,7 @@ final class ApiBreaks {
         }
     }
 
-    /** What an answer promised still holds. */
+    /** Checks that an answer keeps its type, format, required members and listed values. */
     private void answered(String place, JsonNode old, JsonNode now) {
         if (old.has("type")) {
             check(

@@ -103,7 +103,7 @@ class UpgradeIT {
         awaitTraffic();
     }
 
-    /** What the old version serves goes on; what it lacks is refused until no node runs it. */
+    /** Waits until each flow has run, or has been refused because an old node lacks it. */
     private void awaitTraffic() {
         traffic.forEach(FlowTraffic::beginPhase);
         for (FlowTraffic one : traffic) {
