@@ -71,7 +71,7 @@ final class Chaos {
                     rudeActs += rude.acts();
                 }
                 findBugs(server);
-                if (cycle % START_KILLED_EVERY == 5) {
+                if (cycle % START_KILLED_EVERY == 1) {
                     killInTheMiddleOfTheStart();
                 }
                 server = restart();

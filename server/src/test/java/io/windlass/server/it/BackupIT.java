@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A backup of a node under load, and the node that is started on a copy of it. */
 class BackupIT {
-    private static final int ANSWERS_BEFORE = 4_800;
+    private static final int ANSWERS_FOR_A_SEGMENT = 4_800;
+    private static final int ANSWERS_FOR_A_SNAPSHOT = 400;
+    private static final int CLIENTS = 3;
     private static final int ANSWERS_LATER = 300;
 
     @TempDir private Path place;
@@ -33,16 +35,18 @@ class BackupIT {
 
     @Test
     void aNodeOnACopyIsTheNodeAtTheCut() throws Exception {
-        backUpAndRestore(List.of(""), 1);
+        backUpAndRestore(List.of(""), 1, ANSWERS_FOR_A_SEGMENT);
         assertTrue(segments() > 1, "the segments were too large to roll");
     }
 
     @Test
     void threePartitionsAreCutAtOneMoment() throws Exception {
-        backUpAndRestore(List.of("a:", "b:", "c:", "d:", "e:", "f:", "g:", "h:"), 3);
+        List<String> groups = List.of("a:", "b:", "c:", "d:", "e:", "f:", "g:", "h:");
+        backUpAndRestore(groups, 3, ANSWERS_FOR_A_SNAPSHOT);
     }
 
-    private void backUpAndRestore(List<String> groups, int partitions) throws Exception {
+    private void backUpAndRestore(List<String> groups, int partitions, int answersBefore)
+            throws Exception {
         Path backup = place.resolve("backup");
         Map<Integer, Long> acknowledged = new TreeMap<>();
         BackupProcess made;
@@ -50,9 +54,9 @@ class BackupIT {
             Client http = server.client();
             open(groups, http);
             assertEquals(partitions, loads.size());
-            loads.values().forEach(load -> load.start(http));
+            loads.values().forEach(load -> load.start(http, Math.max(1, CLIENTS / partitions)));
             for (GroupLoad load : loads.values()) {
-                load.await(ANSWERS_BEFORE / partitions);
+                load.await(answersBefore);
             }
             loads.forEach((partition, load) -> acknowledged.put(partition, load.newest()));
             made = BackupProcess.copy(place.resolve("data"), backup).done();

@@ -24,11 +24,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>If every position appears in an answer, no event was lost or duplicated.
  */
 final class GroupLoad implements AutoCloseable {
-    private static final int CLIENTS = 4;
     private static final int ACCOUNTS = 6;
 
     private final String group;
-    private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
+    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Future<?>> clients = new ArrayList<>();
     private final AtomicLong ids = new AtomicLong();
     private final List<String> accounts = new ArrayList<>();
@@ -64,9 +63,9 @@ final class GroupLoad implements AutoCloseable {
         return partition;
     }
 
-    /** Starts the clients. */
-    void start(Client http) {
-        for (int i = 0; i < CLIENTS; i++) {
+    /** Starts {@code count} clients. */
+    void start(Client http, int count) {
+        for (int i = 0; i < count; i++) {
             Random random = new Random(i);
             clients.add(
                     threads.submit(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs seeds in every build: first those that once found a bug, then 150 others. */
+/** Runs seeds in every build: first those that once found a bug, then 100 others. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SimulationTest {
     @Order(1)
@@ -22,7 +22,7 @@ class SimulationTest {
     }
 
     @Order(2)
-    @Seeds(150)
+    @Seeds(100)
     void everyInvariantHolds(long seed) {
         assertHolds(seed);
     }

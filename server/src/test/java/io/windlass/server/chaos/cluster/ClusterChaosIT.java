@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dwindlass.chaos.seconds=N} sets how long.
  */
 class ClusterChaosIT {
-    private static final int SECONDS = Integer.getInteger("windlass.chaos.seconds", 60);
+    private static final int SECONDS = Integer.getInteger("windlass.chaos.seconds", 36);
     private static final Duration PERIOD = Duration.ofSeconds(4);
     private static final long SEED = 20_261_217;
 

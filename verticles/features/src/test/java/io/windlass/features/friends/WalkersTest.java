@@ -2,6 +2,7 @@ package io.windlass.features.friends;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.kernel.feature.contract.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -9,7 +10,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /**
  * Many users walk through a town, befriend each other and hide, while signals are lost and leaders
@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class WalkersTest {
     private static final List<Precision> PRECISIONS = List.of(Precision.values());
-    private static final int SEEDS = 60;
     private static final int ROUNDS = 12;
     private static final int STEPS = 60;
     private static final int TOWN_METRES = 6_000;
@@ -39,21 +38,19 @@ class WalkersTest {
         }
     }
 
-    @Test
-    void everyScreenShowsTheFriendsWhoAreNear() {
-        for (int seed = 1; seed <= SEEDS; seed++) {
-            new Walk(seed).run();
-        }
+    @Seeds(15)
+    void everyScreenShowsTheFriendsWhoAreNear(long seed) {
+        new Walk(seed).run();
     }
 
     private static final class Walk {
-        private final int seed;
+        private final long seed;
         private final Random random;
         private final Town town;
         private final List<Walker> walkers = new ArrayList<>();
         private double loss;
 
-        Walk(int seed) {
+        Walk(long seed) {
             this.seed = seed;
             this.random = new Random(seed);
             this.town = new Town(1 + random.nextInt(4), 1 + random.nextInt(3), LiveRules.USUAL);

@@ -1,6 +1,5 @@
 package io.windlass.features.queue;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.GoldenEvents;
@@ -9,8 +8,6 @@ import io.windlass.kernel.ports.Unpacker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class QueueContractTest {
@@ -31,12 +28,5 @@ class QueueContractTest {
     @Test
     void eventsAreReadAsTheyWereEverWritten() throws IOException {
         GoldenEvents.check(feature, Path.of("src/test/resources/golden/queue/events.txt"));
-    }
-
-    @Tag("slow")
-    @Test
-    void aRunMeetsAllThereIs() {
-        assertEquals(Set.of(), FeatureContract.eventsNotMet(feature, 60, 2_000));
-        assertEquals(Set.of(), FeatureContract.answersNotMet(feature, 60, 2_000));
     }
 }

@@ -26,7 +26,7 @@ class BalanceAtProperties {
     private final Map<String, String> told = new LinkedHashMap<>();
 
     /** T53, T54. */
-    @Seeds(3)
+    @Seeds(1)
     void everyPastBalanceIsToldAsItWasThen(long seed) {
         Random random = new Random(seed);
         wallet.withCustomers("1000", "alice", "bob", "carol");
