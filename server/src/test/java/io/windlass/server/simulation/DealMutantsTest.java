@@ -57,7 +57,7 @@ class DealMutantsTest {
                             "a branch stays when it has ended",
                             new SourceMutant(
                                     WALLET + "BranchEnded.java",
-                                    "state.crossings().forget(cause.id());",
+                                    "TccGroups.of(state).forget(cause.id());",
                                     ""),
                             "rows"),
                     new Planted(

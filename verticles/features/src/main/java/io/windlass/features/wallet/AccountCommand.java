@@ -163,7 +163,7 @@ sealed interface AccountCommand extends WalletCommand {
     record SetMetadata(Target target, Metadata metadata) implements AccountCommand {
         @Override
         public int bytes() {
-            return OpenAccount.BYTES_WITH_METADATA;
+            return Metadata.COMMAND_BYTES;
         }
 
         @Override

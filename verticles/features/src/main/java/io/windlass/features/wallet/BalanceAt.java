@@ -51,7 +51,13 @@ record BalanceAt(int tenant, String accountId, Optional<PastMoment> then, Shown 
         return then.flatMap(moment -> moment.refusal(accountId, now))
                 .<Finding<Wallets>>map(Finding.Found::new)
                 .orElseGet(
-                        () -> new Finding.Traced<>(log -> read(log, account.get(), state.past())));
+                        () ->
+                                new Finding.Traced<>(
+                                        log ->
+                                                read(
+                                                        log,
+                                                        account.get(),
+                                                        StandingHistory.of(state))));
     }
 
     private Function<Wallets, Finding<Wallets>> read(

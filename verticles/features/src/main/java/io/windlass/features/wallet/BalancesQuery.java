@@ -77,7 +77,8 @@ final class BalancesQuery implements Verb.Gathering<Wallets> {
                                     + " to "
                                     + now.position()));
         }
-        return new Finding.Traced<>(log -> read(own, log, sequence, here, state.past()));
+        return new Finding.Traced<>(
+                log -> read(own, log, sequence, here, StandingHistory.of(state)));
     }
 
     private Function<Wallets, Finding<Wallets>> read(

@@ -34,10 +34,10 @@ record BranchEnded(EndBranch cause, List<Share> shares, List<Posting> postings)
         state.channels().receive(cause.arrival());
         postings.forEach(posting -> state.post(posting, moment.sequence()));
         if (shares.isEmpty()) {
-            state.crossings().keep(new Branch(cause.id(), shares, true));
+            TccGroups.of(state).keep(new Branch(cause.id(), shares, true));
             return;
         }
-        state.crossings().forget(cause.id());
+        TccGroups.of(state).forget(cause.id());
         if (!cause.isConfirmed()) {
             return;
         }

@@ -22,9 +22,9 @@ record BranchPaid(PayBranch cause, Share rest, Posting to) implements WalletEven
         state.post(to, moment.sequence());
         state.crossings().book(coordinator, cause.tenant(), rest.currency(), -cause.paid());
         if (rest.amount() == 0) {
-            state.crossings().forget(cause.id());
+            TccGroups.of(state).forget(cause.id());
         } else {
-            state.crossings().keep(new Branch(cause.id(), List.of(rest), false));
+            TccGroups.of(state).keep(new Branch(cause.id(), List.of(rest), false));
         }
     }
 

@@ -21,9 +21,9 @@ record BranchTried(TryBranch cause, Optional<FailedLeg> failure, List<Posting> p
         state.channels().receive(cause.arrival());
         postings.forEach(posting -> state.post(posting, moment.sequence()));
         if (failure.isEmpty()) {
-            state.crossings().keep(new Branch(cause.id(), cause.shares(), false));
+            TccGroups.of(state).keep(new Branch(cause.id(), cause.shares(), false));
         } else {
-            state.crossings().forgetCancelled(cause.id());
+            TccGroups.of(state).forgetCancelled(cause.id());
         }
         OpenGroup.Kind kind = failure.isEmpty() ? OpenGroup.Kind.TRIED : OpenGroup.Kind.REFUSED;
         OpenGroup.Step step = OpenGroup.Step.of(kind, moment);

@@ -83,7 +83,7 @@ record CaptureAcross(HoldCommand.CaptureHold capture, int payer, int receiver)
 
     @Override
     public boolean isOpen(Wallets committed) {
-        return committed.crossings().begun(id().account(), id().group()) != 0;
+        return committed.begun(id().account(), id().group()) != 0;
     }
 
     @Override

@@ -22,7 +22,7 @@ record EndBranch(Arrival arrival, OpenGroup.Id id, int tenant, boolean isConfirm
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
-        Optional<Branch> branch = state.crossings().branch(id).filter(one -> !one.isCancelled());
+        Optional<Branch> branch = TccGroups.of(state).branch(id).filter(one -> !one.isCancelled());
         if (branch.isEmpty() && isConfirmed) {
             return ChannelCommand.early("the branch that is confirmed");
         }

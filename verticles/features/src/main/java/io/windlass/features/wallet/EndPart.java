@@ -18,7 +18,7 @@ record EndPart(Arrival arrival, GroupPart.Id id, boolean isConfirmed)
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
-        return state.crossings()
+        return Holds.of(state)
                 .part(id)
                 .map(part -> LegRun.repeat(state, part).ended(isConfirmed))
                 .map(applied -> Outcome.<Wallets>logged(new PartEnded(this, applied)))

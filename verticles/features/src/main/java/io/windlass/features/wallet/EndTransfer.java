@@ -41,11 +41,11 @@ record EndTransfer(
 
     @Override
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
-        if (state.crossings().begun(source, id) == 0) {
+        if (state.begun(source, id) == 0) {
             return ChannelCommand.early("the transfer that ends");
         }
-        OpenTransfer open = state.crossings().open(source, id);
-        Transfer transfer = state.crossings().transfer(open);
+        OpenTransfer open = Sagas.of(state).open(source, id);
+        Transfer transfer = Sagas.of(state).transfer(open);
         AccountView account = state.debited();
         state.view(source, account);
         long amount = transfer.amount();

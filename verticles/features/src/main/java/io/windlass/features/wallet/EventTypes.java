@@ -7,12 +7,41 @@ import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The types of the wallet's events, as clients name them. */
 final class EventTypes {
+    /** Every event of the wallet. */
+    static final List<MessageType<Event<Wallets>>> ALL =
+            MessageTypes.of(
+                    AccountEvent.class,
+                    StripingEvent.class,
+                    Transferred.class,
+                    TransferRefused.class,
+                    TransferNoted.class,
+                    NotedRefused.class,
+                    TransferReserved.class,
+                    ReserveRefused.class,
+                    TransferEnded.class,
+                    GroupEvent.class,
+                    HoldGroupEvent.class,
+                    CurrencyEvent.class,
+                    CreditDecided.class,
+                    TransferOrdered.class,
+                    AccountOrdered.class,
+                    HoldEvent.class,
+                    GroupHeard.class,
+                    BranchTried.class,
+                    BranchEnded.class,
+                    BranchPaid.class,
+                    PartTried.class,
+                    PartEnded.class,
+                    PartHeard.class,
+                    CaptureEvent.class);
+
     /** Parses comma-separated type names into type numbers. */
     static final FieldType<Set<Integer>> NAMES = new Names();
 
@@ -27,8 +56,7 @@ final class EventTypes {
         private final SortedMap<String, Integer> numbers = new TreeMap<>();
 
         Names() {
-            for (MessageType<Event<Wallets>> type :
-                    MessageTypes.<Event<Wallets>>of(WalletEvent.class)) {
+            for (MessageType<Event<Wallets>> type : ALL) {
                 numbers.put(type.name(), type.number());
             }
         }

@@ -16,7 +16,7 @@ import java.util.Optional;
 record ExpireHold(Hold.Id hold) implements WalletCommand {
     @Override
     public Outcome<Wallets> decide(Wallets state, Moment moment) {
-        Optional<Hold> found = state.holds().find(hold).filter(one -> one.isOver(moment));
+        Optional<Hold> found = Holds.of(state).find(hold).filter(one -> one.isOver(moment));
         return found.isPresent()
                 ? Outcome.logged(new HoldEvent.HoldExpired(this, Release.of(state, found.get())))
                 : Outcome.answered(Answer.done(out -> {}));

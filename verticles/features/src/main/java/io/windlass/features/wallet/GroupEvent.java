@@ -116,7 +116,7 @@ sealed interface GroupEvent extends TransferEvent, PostingEvent {
 
         @Override
         public Phases phases(Moment moment) {
-            return Phases.tried(moment, Optional.of(failure.denial().why()), group.others());
+            return TccPhases.tried(moment, Optional.of(failure.denial().why()), group.others());
         }
 
         @Override
@@ -136,7 +136,7 @@ sealed interface GroupEvent extends TransferEvent, PostingEvent {
         public void evolve(Wallets state, Moment moment) {
             postings.forEach(posting -> state.post(posting, moment.sequence()));
             OpenGroup open = OpenGroup.of(group, moment);
-            state.crossings().keep(open);
+            TccGroups.of(state).keep(open);
             for (int other : group.others()) {
                 List<Share> shares = Share.of(group.legs(), other);
                 state.channels()
@@ -164,7 +164,7 @@ sealed interface GroupEvent extends TransferEvent, PostingEvent {
 
         @Override
         public Phases phases(Moment moment) {
-            return Phases.tried(moment, Optional.empty(), group.others());
+            return TccPhases.tried(moment, Optional.empty(), group.others());
         }
     }
 
@@ -186,7 +186,7 @@ sealed interface GroupEvent extends TransferEvent, PostingEvent {
         public void evolve(Wallets state, Moment moment) {
             state.channels().receive(cause.arrival());
             postings.forEach(posting -> state.post(posting, moment.sequence()));
-            state.crossings().end(open.id());
+            TccGroups.of(state).end(open.id());
             if (!hasMoved()) {
                 open.tried().forEach(other -> BranchEnded.order(state, moment, open, other, false));
             }
@@ -230,7 +230,7 @@ sealed interface GroupEvent extends TransferEvent, PostingEvent {
 
         @Override
         public Phases phases(Moment moment) {
-            return Phases.ended(open, moment);
+            return TccPhases.ended(open, moment);
         }
     }
 }

@@ -19,16 +19,16 @@ record GroupHeard(HearBranch cause, boolean isDecision, List<Share> shares, List
     @Override
     public void evolve(Wallets state, Moment moment) {
         state.channels().receive(cause.arrival());
-        OpenGroup group = state.crossings().group(cause.id()).orElseThrow().heard(cause);
+        OpenGroup group = TccGroups.of(state).group(cause.id()).orElseThrow().heard(cause);
         if (!isDecision) {
-            state.crossings().keep(group);
+            TccGroups.of(state).keep(group);
             return;
         }
         postings.forEach(posting -> state.post(posting, moment.sequence()));
         // The first share is that of the first payer.
         long balance = postings.get(0).posted();
         OpenGroup decided = group.confirmed(balance, moment);
-        state.crossings().keep(decided);
+        TccGroups.of(state).keep(decided);
         GroupTransfer wanted = group.group();
         int tenant = wanted.first().tenant();
         for (Share share : shares) {

@@ -56,7 +56,7 @@ record GroupPart(
                 .map(
                         order ->
                                 new Branch(
-                                        order.groupId(),
+                                        OpenGroup.Id.of(order),
                                         List.of(Share.taken(0, order, Leg.HERE)),
                                         false))
                 .toList();

@@ -106,7 +106,7 @@ record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
                         "legs",
                         "the ids of the legs are too long: use fewer legs or a shorter id");
             }
-            Optional<Unavailable> full = TransferOrder.refusal(state.channels(), other);
+            Optional<Unavailable> full = Crossings.refusal(state.channels(), other);
             if (full.isPresent()) {
                 return Outcome.answered(full.get());
             }
@@ -132,7 +132,8 @@ record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
         if (first instanceof GroupEvent event && event.isGroup()) {
             differs.compare("legs", transfers(), event.group().transfers());
         } else {
-            differs.add(first instanceof HoldGroupEvent ? "legs" : Transfer.OPERATION);
+            boolean hasHoldLegs = first instanceof TransferEvent other && other.isGroup();
+            differs.add(hasHoldLegs ? "legs" : Transfer.OPERATION);
         }
         return WalletDocuments.mismatch(instance(), differs, moment);
     }
@@ -153,6 +154,6 @@ record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
 
     @Override
     public boolean isOpen(Wallets committed) {
-        return committed.crossings().begun(first().from().name(), id().value()) != 0;
+        return committed.begun(first().from().name(), id().value()) != 0;
     }
 }

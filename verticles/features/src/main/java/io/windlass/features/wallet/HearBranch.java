@@ -27,11 +27,11 @@ record HearBranch(
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
-        Optional<OpenGroup> found = state.crossings().group(id);
+        Optional<OpenGroup> found = TccGroups.of(state).group(id);
         if (found.isEmpty()) {
-            return state.crossings()
-                    .hold(id)
-                    .map(hold -> Outcome.<Wallets>logged(HoldAnswered.of(state, this, hold)))
+            return TccGroups.of(state)
+                    .otherReply(this)
+                    .map(event -> Outcome.<Wallets>logged(event))
                     .orElseGet(() -> ChannelCommand.early("the group that this is of"));
         }
         OpenGroup group = found.get().heard(this);

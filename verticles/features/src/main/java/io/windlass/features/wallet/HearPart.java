@@ -31,7 +31,7 @@ record HearPart(
     @Override
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
         Optional<OpenHoldGroup> found =
-                state.crossings().holdGroup(group).filter(open -> open.awaits(part));
+                Holds.of(state).holdGroup(group).filter(open -> open.awaits(part));
         if (found.isEmpty()) {
             return ChannelCommand.early("the group that this is of");
         }

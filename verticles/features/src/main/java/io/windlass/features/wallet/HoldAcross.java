@@ -48,7 +48,7 @@ record HoldAcross(PlaceHold hold, int partition, boolean isAwaited)
         if (no.isPresent()) {
             return refuse(Denial.of(no.get(), source));
         }
-        Optional<Unavailable> full = TransferOrder.refusal(state.channels(), partition);
+        Optional<Unavailable> full = Crossings.refusal(state.channels(), partition);
         if (full.isPresent()) {
             return Outcome.answered(full.get());
         }
@@ -71,7 +71,7 @@ record HoldAcross(PlaceHold hold, int partition, boolean isAwaited)
     }
 
     OpenGroup.Id id() {
-        return hold.order().groupId();
+        return OpenGroup.Id.of(hold.order());
     }
 
     @Override
@@ -81,6 +81,6 @@ record HoldAcross(PlaceHold hold, int partition, boolean isAwaited)
 
     @Override
     public boolean isOpen(Wallets committed) {
-        return committed.crossings().begun(id().account(), id().group()) != 0;
+        return committed.begun(id().account(), id().group()) != 0;
     }
 }

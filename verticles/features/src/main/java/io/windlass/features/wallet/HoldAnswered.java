@@ -40,10 +40,10 @@ record HoldAnswered(HearBranch cause, HoldAcross wanted, List<Posting> postings,
     @Override
     public void evolve(Wallets state, Moment moment) {
         state.channels().receive(cause.arrival());
-        state.crossings().endHold(wanted.id());
+        Holds.of(state).endTried(wanted.id());
         postings.forEach(posting -> state.post(posting, moment.sequence()));
         if (denial().isEmpty()) {
-            state.holds().put(hold(moment), Hold.Status.HELD, moment);
+            Holds.of(state).put(hold(moment), Hold.Status.HELD, moment);
         }
         state.decide(wanted.hold().order().decided(moment));
     }

@@ -67,13 +67,13 @@ sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wallets> {
         if (decided.isPresent()) {
             return new Outcome.Recalled<>(decided.get().sequence());
         }
-        long begun = state.crossings().begun(key.scope(), id().value());
+        long begun = state.begun(key.scope(), id().value());
         if (begun != 0) {
             return new Outcome.Recalled<>(begun);
         }
-        Optional<Hold> hold = state.holds().find(key);
+        Optional<Hold> hold = Holds.of(state).find(key);
         if (hold.isEmpty()) {
-            WalletRejection why = state.holds().absence(key);
+            WalletRejection why = Holds.of(state).absence(key);
             return why == WalletRejection.HOLD_IN_USE
                     ? Outcome.answered(
                             new Unavailable(
@@ -87,7 +87,7 @@ sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wallets> {
         }
         Optional<Unavailable> full =
                 hold.filter(Hold::isAcross)
-                        .flatMap(one -> TransferOrder.refusal(state.channels(), one.partition()));
+                        .flatMap(one -> Crossings.refusal(state.channels(), one.partition()));
         return full.map(Outcome::<Wallets>answered).orElseGet(() -> rule.apply(hold.get()));
     }
 
@@ -95,7 +95,7 @@ sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wallets> {
     default long touch(Wallets state) {
         Hold.Id key = target().key();
         return state.needId(key.scope(), id().value())
-                ^ state.holds().needEnd(key)
+                ^ Holds.of(state).needEnd(key)
                 ^ state.touchName(key.account());
     }
 

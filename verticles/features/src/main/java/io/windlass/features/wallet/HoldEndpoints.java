@@ -178,28 +178,30 @@ final class HoldEndpoints {
         @Override
         public void need(Wallets committed) {
             committed.needId(id.account(), id.hold());
-            committed.holds().needEnd(id);
+            Holds.of(committed).needEnd(id);
         }
 
         @Override
         public Finding<Wallets> ask(Wallets committed, Moment now) {
-            Optional<Hold> open = committed.holds().find(id);
+            Optional<Hold> open = Holds.of(committed).find(id);
             if (open.isPresent()) {
                 return new Finding.Found<>(
                         Answer.done(HoldDocument.of(open.get(), Hold.Status.HELD, committed, now)));
             }
-            Optional<HoldClaim> claim = committed.holds().claimOf(id);
+            Optional<HoldClaim> claim = Holds.of(committed).claimOf(id);
             if (claim.isPresent()) {
                 Hold.Status status = claim.get().isNew() ? Hold.Status.PENDING : Hold.Status.HELD;
                 return new Finding.Found<>(
                         Answer.done(HoldDocument.of(claim.get().hold(), status, committed, now)));
             }
-            long begun = committed.crossings().begun(id.account(), id.hold());
+            long begun = committed.begun(id.account(), id.hold());
             if (begun != 0) {
                 return new Finding.Logged<>(begun, this::render);
             }
             Optional<DecidedId> last =
-                    committed.holds().end(id).or(() -> committed.decided(id.account(), id.hold()));
+                    Holds.of(committed)
+                            .end(id)
+                            .or(() -> committed.decided(id.account(), id.hold()));
             return last.<Finding<Wallets>>map(
                             event -> new Finding.Logged<>(event.sequence(), this::render))
                     .orElseGet(() -> new Finding.Found<>(notFound()));

@@ -47,7 +47,7 @@ sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, PostingEve
         @Override
         public void evolve(Wallets state, Moment moment) {
             postings().forEach(posting -> state.post(posting, moment.sequence()));
-            state.holds().put(hold(moment), Hold.Status.HELD, moment);
+            Holds.of(state).put(hold(moment), Hold.Status.HELD, moment);
             state.decide(cause.order().decided(moment));
         }
 
@@ -126,8 +126,8 @@ sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, PostingEve
         @Override
         public void evolve(Wallets state, Moment moment) {
             postings().forEach(posting -> state.post(posting, moment.sequence()));
-            state.holds().put(hold, Hold.Status.CAPTURED, moment);
-            state.holds().tell(hold, amount, released, moment);
+            Holds.of(state).put(hold, Hold.Status.CAPTURED, moment);
+            Holds.of(state).tell(hold, amount, released, moment);
             decide(state, cause, moment);
         }
 

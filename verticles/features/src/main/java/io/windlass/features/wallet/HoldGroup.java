@@ -116,7 +116,7 @@ record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean isAwaited
     Optional<Outcome<Wallets>> backlog(Wallets state) {
         return legs.stream()
                 .flatMap(leg -> Stream.of(leg.from(), leg.to()))
-                .flatMap(side -> TransferOrder.refusal(state.channels(), side.partition()).stream())
+                .flatMap(side -> Crossings.refusal(state.channels(), side.partition()).stream())
                 .findFirst()
                 .map(Outcome::answered);
     }
@@ -158,6 +158,6 @@ record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean isAwaited
 
     @Override
     public boolean isOpen(Wallets committed) {
-        return committed.crossings().begun(first().from().name(), id.value()) != 0;
+        return committed.begun(first().from().name(), id.value()) != 0;
     }
 }

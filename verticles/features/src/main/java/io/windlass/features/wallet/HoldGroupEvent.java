@@ -107,7 +107,7 @@ sealed interface HoldGroupEvent extends TransferEvent, RecordEvent<Wallets>, Pos
 
         @Override
         public Phases phases(Moment moment) {
-            return Phases.tried(moment, Optional.of(failure.denial().why()), List.of());
+            return TccPhases.tried(moment, Optional.of(failure.denial().why()), List.of());
         }
     }
 
@@ -127,7 +127,7 @@ sealed interface HoldGroupEvent extends TransferEvent, RecordEvent<Wallets>, Pos
         @Override
         public void evolve(Wallets state, Moment moment) {
             OpenHoldGroup.of(
-                            first.groupId(),
+                            OpenGroup.Id.of(first),
                             cause,
                             first,
                             Optional.empty(),
@@ -143,7 +143,7 @@ sealed interface HoldGroupEvent extends TransferEvent, RecordEvent<Wallets>, Pos
 
         @Override
         public Phases phases(Moment moment) {
-            return Phases.tried(moment, Optional.empty(), cause.otherPayers());
+            return TccPhases.tried(moment, Optional.empty(), cause.otherPayers());
         }
 
         @Override
@@ -185,7 +185,7 @@ sealed interface HoldGroupEvent extends TransferEvent, RecordEvent<Wallets>, Pos
 
         @Override
         public Phases phases(Moment moment) {
-            return Phases.of(open.progress());
+            return open.phases();
         }
     }
 }

@@ -111,7 +111,7 @@ record HoldLeg(int index, Op op, Side from, Side to, long amount, int currency, 
         return switch (op) {
             case TRANSFER -> name;
             case HOLD -> name ^ state.needId(key.account(), key.hold());
-            case CAPTURE, VOID -> name ^ state.holds().needEnd(key);
+            case CAPTURE, VOID -> name ^ Holds.of(state).needEnd(key);
         };
     }
 

@@ -31,7 +31,7 @@ record HoldTried(HoldAcross cause, Optional<Denial> denial, List<Posting> postin
             return;
         }
         postings.forEach(posting -> state.post(posting, moment.sequence()));
-        state.crossings()
+        Holds.of(state)
                 .keep(new TriedHold(cause.id(), moment.sequence(), moment.timeNanos(), cause));
         Share share = Share.taken(0, order, Leg.HERE);
         state.channels()

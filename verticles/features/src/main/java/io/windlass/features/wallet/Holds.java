@@ -22,12 +22,22 @@ final class Holds {
     private final Records<Hold.Id, Hold> open;
     private final SortedRecords<Hold> byExpiry;
     private final Records<Hold.Id, HoldClaim> claims;
+    private final Records<OpenGroup.Id, TriedHold> tried;
+    private final Records<OpenGroup.Id, OpenHoldGroup> holdGroups;
+    private final Records<GroupPart.Id, GroupPart> parts;
 
     Holds(Wallets wallets, TableSource source) {
         this.wallets = wallets;
         this.open = Hold.ROWS.in(source);
         this.byExpiry = open.sortedBy(Hold::expiresAtNanos);
         this.claims = HoldClaim.ROWS.in(source);
+        this.tried = TriedHold.ROWS.in(source);
+        this.holdGroups = OpenHoldGroup.ROWS.in(source);
+        this.parts = GroupPart.ROWS.in(source);
+    }
+
+    static Holds of(Wallets state) {
+        return state.part(Holds.class);
     }
 
     Optional<Hold> find(Hold.Id id) {
@@ -61,7 +71,7 @@ final class Holds {
 
     /** The reason why {@link #find} does not return a hold. */
     WalletRejection absence(Hold.Id id) {
-        if (claims.contains(id) || wallets.crossings().hold(id.group()).isPresent()) {
+        if (claims.contains(id) || tried(id.group()).isPresent()) {
             return WalletRejection.HOLD_IN_USE;
         }
         return end(id).map(end -> ended(status(end))).orElse(WalletRejection.HOLD_NOT_FOUND);
@@ -129,5 +139,64 @@ final class Holds {
         }
         Id128 scope = hold.id().scope();
         wallets.decide(new DecidedId(scope, scope, moment.sequence(), otherwise.code()));
+    }
+
+    /** A hold for an account in another partition, which has not answered. */
+    Optional<TriedHold> tried(OpenGroup.Id id) {
+        return tried.count() == 0 ? Optional.empty() : tried.find(id);
+    }
+
+    void keep(TriedHold hold) {
+        tried.put(hold);
+    }
+
+    void endTried(OpenGroup.Id id) {
+        tried.remove(id);
+    }
+
+    /** A group with hold legs that is coordinated here and has not ended. */
+    Optional<OpenHoldGroup> holdGroup(OpenGroup.Id id) {
+        return holdGroups.find(id);
+    }
+
+    void keep(OpenHoldGroup group) {
+        holdGroups.put(group);
+    }
+
+    void end(OpenHoldGroup group) {
+        holdGroups.remove(group.id());
+    }
+
+    /** A part of a group with hold legs that was tried here and has not ended. */
+    Optional<GroupPart> part(GroupPart.Id id) {
+        return parts.find(id);
+    }
+
+    void keep(GroupPart part) {
+        parts.put(part);
+    }
+
+    void end(GroupPart part) {
+        parts.remove(part.id());
+    }
+
+    /** Decides on the reply of a receiver's partition, if a hold waits for it. */
+    Optional<WalletEvent> answered(HearBranch reply) {
+        return tried(reply.id()).map(hold -> HoldAnswered.of(wallets, reply, hold));
+    }
+
+    /**
+     * The sequence at which an undecided hold, or a group with hold legs, has taken this id, or 0.
+     */
+    long begun(Id128 source, Id128 id) {
+        if (tried.count() + holdGroups.count() + claims.count() == 0) {
+            return 0;
+        }
+        OpenGroup.Id group = new OpenGroup.Id(source, id);
+        return tried(group)
+                .map(TriedHold::begunAt)
+                .or(() -> holdGroup(group).map(one -> one.begun().sequence()))
+                .or(() -> claims.find(new Hold.Id(source, id)).map(HoldClaim::begunAt))
+                .orElse(0L);
     }
 }

@@ -129,10 +129,10 @@ final class LegRun {
         if (!holds.containsKey(key)) {
             Optional<Hold> found =
                     isChecked
-                            ? state.holds().find(key)
-                            : state.holds().claimOf(key).map(HoldClaim::hold);
+                            ? Holds.of(state).find(key)
+                            : Holds.of(state).claimOf(key).map(HoldClaim::hold);
             if (found.isEmpty()) {
-                return deny(state.holds().absence(key));
+                return deny(Holds.of(state).absence(key));
             }
             if (found.get().isOver(tried)) {
                 return deny(WalletRejection.HOLD_EXPIRED);
@@ -222,7 +222,7 @@ final class LegRun {
         boolean isHold = leg.op() == HoldLeg.Op.HOLD;
         if (isChecked
                 && isHold
-                && state.crossings().branch(leg.holdKey(tenant).group()).isPresent()) {
+                && TccGroups.of(state).branch(leg.holdKey(tenant).group()).isPresent()) {
             return deny(WalletRejection.HOLD_IN_USE);
         }
         Optional<Denial> no = refusal(moved, false, true);

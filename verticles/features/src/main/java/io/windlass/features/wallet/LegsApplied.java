@@ -62,9 +62,9 @@ record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldChange> 
                 state.decide(
                         new DecidedId(hold.id().account(), hold.id().hold(), moment.sequence(), 0));
             }
-            state.holds().put(hold, change.status, moment);
+            Holds.of(state).put(hold, change.status, moment);
             if (change.paid + change.released > 0) {
-                state.holds().tell(hold, change.paid, change.released, moment);
+                Holds.of(state).tell(hold, change.paid, change.released, moment);
             }
         }
     }

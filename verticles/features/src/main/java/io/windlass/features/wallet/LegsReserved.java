@@ -18,9 +18,9 @@ record LegsReserved(
 
     void evolve(Wallets state, GroupPart part, Moment moment) {
         postings.forEach(posting -> state.post(posting, moment.sequence()));
-        created.forEach(hold -> state.holds().claimNew(hold, moment));
-        claimed.forEach(state.holds()::claim);
-        part.branches().forEach(state.crossings()::keep);
-        state.crossings().keep(part);
+        created.forEach(hold -> Holds.of(state).claimNew(hold, moment));
+        claimed.forEach(Holds.of(state)::claim);
+        part.branches().forEach(TccGroups.of(state)::keep);
+        Holds.of(state).keep(part);
     }
 }

@@ -16,6 +16,9 @@ import java.util.TreeMap;
  * @param texts by name; never changed after construction
  */
 record Metadata(SortedMap<String, String> texts) {
+    /** The size to reserve for a command with metadata. */
+    static final int COMMAND_BYTES = 8_192;
+
     static final Metadata NONE = new Metadata(new TreeMap<>());
     private static final int CAPACITY = 256;
 

@@ -34,7 +34,6 @@ record OpenAccount(
         Metadata metadata)
         implements WalletCommand {
     private static final int BODY_CAPACITY = 64;
-    static final int BYTES_WITH_METADATA = 8_192;
 
     @Override
     public boolean isOpening() {
@@ -43,7 +42,7 @@ record OpenAccount(
 
     @Override
     public int bytes() {
-        return metadata.isEmpty() ? 512 : BYTES_WITH_METADATA;
+        return metadata.isEmpty() ? 512 : Metadata.COMMAND_BYTES;
     }
 
     @Override

@@ -40,7 +40,12 @@ record OpenGroup(
      * @param account the name hash of its first source account
      * @param group its id
      */
-    record Id(Id128 account, Id128 group) {}
+    record Id(Id128 account, Id128 group) {
+        /** The id of a group whose first leg is {@code first}. */
+        static Id of(Transfer first) {
+            return new Id(first.from().name(), first.id().value());
+        }
+    }
 
     /** The kinds of step. */
     enum Kind implements StoredCode {
@@ -93,7 +98,7 @@ record OpenGroup(
     }
 
     static OpenGroup of(GroupTransfer group, Moment moment) {
-        Id id = group.first().groupId();
+        Id id = OpenGroup.Id.of(group.first());
         List<Step> steps = List.of(Step.of(Kind.TRIED, moment));
         int others = group.others().size();
         return new OpenGroup(

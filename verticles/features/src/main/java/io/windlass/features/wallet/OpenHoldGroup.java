@@ -127,23 +127,23 @@ record OpenHoldGroup(
     /** Starts the next round if all replies are there, and stores the group. */
     void goOn(Wallets state, Moment moment) {
         if (!progress.awaited.isEmpty()) {
-            state.crossings().keep(this);
+            Holds.of(state).keep(this);
         } else if (progress.failure.isEmpty() && !progress.owed.isEmpty()) {
-            state.crossings().keep(round(askReceivers(state, moment), false));
+            Holds.of(state).keep(round(askReceivers(state, moment), false));
         } else {
             boolean isConfirmed = progress.failure.isEmpty();
             for (GroupPart.Id part : progress.tried) {
                 state.channels()
                         .send(moment, address(part), to -> new EndPart(to, part, isConfirmed));
             }
-            state.crossings().keep(round(progress.tried, true));
+            Holds.of(state).keep(round(progress.tried, true));
         }
     }
 
     /** Ends the group with the reply {@code last}, and records the outcome of its id. */
     void end(Wallets state, HearPart last, Moment moment) {
         state.channels().receive(last.arrival());
-        state.crossings().end(this);
+        Holds.of(state).end(this);
         state.decide(new DecidedId(id.account(), id.group(), moment.sequence(), 0));
     }
 
@@ -192,5 +192,23 @@ record OpenHoldGroup(
 
     private static <T> List<T> join(List<T> some, List<T> more) {
         return Stream.concat(some.stream(), more.stream()).toList();
+    }
+
+    /** The completed and pending phases of a group with hold legs. */
+    Phases phases() {
+        List<Phases.Row> rows = TccPhases.taken(progress.steps(), progress.failure());
+        int coordinator = progress.steps().get(0).partition();
+        String end = progress.failure().isEmpty() ? TccPhases.CONFIRM : TccPhases.CANCEL;
+        for (GroupPart.Id part : progress.awaited()) {
+            rows.add(
+                    new Phases.Row(
+                            part.partition() == coordinator ? Phases.SOURCE : Phases.DESTINATION,
+                            part.partition(),
+                            progress.isDecided() ? end : TccPhases.TRY,
+                            "PENDING",
+                            Optional.empty(),
+                            Optional.empty()));
+        }
+        return new Phases(TccPhases.TCC, rows);
     }
 }

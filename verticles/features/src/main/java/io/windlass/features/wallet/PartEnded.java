@@ -13,12 +13,12 @@ record PartEnded(EndPart cause, LegsApplied applied)
         implements WalletEvent, RecordEvent<Wallets>, PostingEvent {
     @Override
     public void evolve(Wallets state, Moment moment) {
-        GroupPart part = state.crossings().part(cause.id()).orElseThrow();
+        GroupPart part = Holds.of(state).part(cause.id()).orElseThrow();
         state.channels().receive(cause.arrival());
-        state.crossings().end(part);
-        part.claims().forEach(state.holds()::unclaim);
+        Holds.of(state).end(part);
+        part.claims().forEach(Holds.of(state)::unclaim);
         if (!cause.isConfirmed()) {
-            part.branches().forEach(branch -> state.crossings().forget(branch.id()));
+            part.branches().forEach(branch -> TccGroups.of(state).forget(branch.id()));
         }
         applied.evolve(state, part.tenant(), moment);
         OpenGroup.Step step =

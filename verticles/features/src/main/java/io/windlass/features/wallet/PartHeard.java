@@ -14,7 +14,7 @@ record PartHeard(HearPart cause) implements WalletEvent, RecordEvent<Wallets> {
     @Override
     public void evolve(Wallets state, Moment moment) {
         state.channels().receive(cause.arrival());
-        state.crossings().holdGroup(cause.group()).orElseThrow().heard(cause).goOn(state, moment);
+        Holds.of(state).holdGroup(cause.group()).orElseThrow().heard(cause).goOn(state, moment);
     }
 
     /** Returns an empty acknowledgement to the sending partition. */

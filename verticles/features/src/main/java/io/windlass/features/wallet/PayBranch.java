@@ -21,7 +21,7 @@ record PayBranch(Arrival arrival, OpenGroup.Id id, int tenant, long paid, long r
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
-        Optional<Branch> branch = state.crossings().branch(id);
+        Optional<Branch> branch = TccGroups.of(state).branch(id);
         if (branch.isEmpty()) {
             return ChannelCommand.early("the hold that pays");
         }

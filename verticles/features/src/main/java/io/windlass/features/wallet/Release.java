@@ -27,10 +27,10 @@ record Release(Hold hold, Posting from, Optional<Posting> to) {
     }
 
     void evolve(Wallets state, Hold.Status status, Moment moment) {
-        long rest = state.holds().find(hold.id()).orElseThrow().remaining();
+        long rest = Holds.of(state).find(hold.id()).orElseThrow().remaining();
         postings().forEach(posting -> state.post(posting, moment.sequence()));
-        state.holds().tell(hold, 0, rest, moment);
-        state.holds().put(hold, status, moment);
+        Holds.of(state).tell(hold, 0, rest, moment);
+        Holds.of(state).put(hold, status, moment);
     }
 
     List<Posting> postings() {

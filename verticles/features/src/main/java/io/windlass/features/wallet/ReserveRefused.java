@@ -52,7 +52,7 @@ record ReserveRefused(TransferAcross cause, WalletRejection rejection, long avai
 
     @Override
     public Phases phases(Moment moment) {
-        return Phases.refused(moment, rejection);
+        return SagaPhases.refused(moment, rejection);
     }
 
     static ReserveRefused read(Source source) {

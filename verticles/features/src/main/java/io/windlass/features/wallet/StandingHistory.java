@@ -32,6 +32,10 @@ final class StandingHistory {
     /** Every event before this one has been read. */
     private long next = 1;
 
+    static StandingHistory of(Wallets state) {
+        return state.part(StandingHistory.class);
+    }
+
     /** The fields found so far while walking backwards. */
     private static final class Told {
         private OptionalLong held = OptionalLong.empty();

@@ -48,7 +48,7 @@ sealed interface StripingCommand extends WalletCommand {
                             "the account is being closed: send the same request again later"));
         }
         return stripe.others().stream()
-                .flatMap(other -> TransferOrder.refusal(state.channels(), other).stream())
+                .flatMap(other -> Crossings.refusal(state.channels(), other).stream())
                 .findFirst();
     }
 

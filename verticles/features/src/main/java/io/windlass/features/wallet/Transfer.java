@@ -87,7 +87,7 @@ record Transfer(
 
     @Override
     public int bytes() {
-        return note.isEmpty() ? USUAL_BYTES : OpenAccount.BYTES_WITH_METADATA;
+        return note.isEmpty() ? USUAL_BYTES : Metadata.COMMAND_BYTES;
     }
 
     @Override
@@ -137,7 +137,7 @@ record Transfer(
 
     /** Recalls the original outcome or pending state of this id; empty if it is unused. */
     Optional<Outcome<Wallets>> recall(Wallets state) {
-        long begun = state.crossings().begun(from.name(), id.value());
+        long begun = state.begun(from.name(), id.value());
         return begun != 0
                 ? Optional.of(new Outcome.Recalled<>(begun))
                 : state.decided(from.name(), id.value())
@@ -152,11 +152,6 @@ record Transfer(
     static Outcome<Wallets> inFuture() {
         return WalletCommand.malformed(
                 ID_IN_FUTURE, "transaction_id", "the id's time is more than a day ahead");
-    }
-
-    /** The id of a group that starts with this transfer. */
-    OpenGroup.Id groupId() {
-        return new OpenGroup.Id(from.name(), id.value());
     }
 
     /** The row that maps this transfer's id to its outcome at {@code moment}. */

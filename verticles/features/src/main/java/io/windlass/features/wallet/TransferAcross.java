@@ -58,7 +58,7 @@ record TransferAcross(Transfer transfer, int partition, boolean isAwaited)
             boolean tellsFunds = no.get() == WalletRejection.INSUFFICIENT_FUNDS;
             return refuse(wanted, no.get(), tellsFunds ? source.available() : 0);
         }
-        Optional<Unavailable> full = TransferOrder.refusal(state.channels(), partition);
+        Optional<Unavailable> full = Crossings.refusal(state.channels(), partition);
         if (full.isPresent()) {
             return Outcome.answered(full.get());
         }
@@ -96,7 +96,7 @@ record TransferAcross(Transfer transfer, int partition, boolean isAwaited)
 
     @Override
     public boolean isOpen(Wallets committed) {
-        return committed.crossings().begun(transfer.from().name(), transfer.id().value()) != 0;
+        return committed.begun(transfer.from().name(), transfer.id().value()) != 0;
     }
 
     static TransferAcross read(Source source) {

@@ -41,8 +41,7 @@ record TransferEnded(
     @Override
     public void evolve(Wallets state, Moment moment) {
         state.channels().receive(cause.arrival());
-        state.crossings().end(state.crossings().open(cause.source(), cause.id()));
-        state.crossings().tell(cause, moment);
+        Sagas.of(state).end(cause, moment);
         state.touch(from, moment.sequence());
         if (cause.rejection().isEmpty()) {
             state.crossings().book(partition, transfer, transfer.amount());
@@ -90,7 +89,7 @@ record TransferEnded(
 
     @Override
     public Phases phases(Moment moment) {
-        return Phases.ended(this, moment);
+        return SagaPhases.ended(this, moment);
     }
 
     static TransferEnded read(Source source) {

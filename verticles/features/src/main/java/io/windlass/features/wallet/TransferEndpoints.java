@@ -14,18 +14,6 @@ import java.util.Optional;
 
 /** The endpoints of transfers and their audit. */
 final class TransferEndpoints {
-    /** The fields of a transfer, in the order of validation. */
-    static final List<Field<?>> FIELDS =
-            List.of(
-                    WalletFields.FROM,
-                    WalletFields.TO,
-                    WalletFields.AMOUNT,
-                    WalletFields.CURRENCY,
-                    WalletFields.TRANSACTION_ID,
-                    WalletFields.STRATEGY,
-                    WalletFields.WAIT,
-                    WalletFields.DESCRIPTION,
-                    WalletFields.METADATA);
 
     private static final Optional<String> TCC = Optional.of("tcc");
     private static final Verb.Submit<Wallets> SUBMIT =
@@ -97,7 +85,7 @@ final class TransferEndpoints {
                 path,
                 Endpoint.Scope.WRITE,
                 "Moves money between two accounts",
-                FIELDS,
+                WalletFields.OF_TRANSFER,
                 Optional.of(WalletFields.TRANSACTION_ID),
                 SUBMIT);
     }
@@ -184,11 +172,11 @@ final class TransferEndpoints {
 
     /** Prefers the row of an open group, which has steps that its first event lacks. */
     private static Phases phases(TransferEvent event, Wallets state, Moment moment) {
-        OpenGroup.Id id = event.transfer(state).groupId();
-        return state.crossings()
+        OpenGroup.Id id = OpenGroup.Id.of(event.transfer(state));
+        return TccGroups.of(state)
                 .group(id)
-                .map(Phases::open)
-                .or(() -> state.crossings().holdGroup(id).map(open -> Phases.of(open.progress())))
+                .map(TccPhases::open)
+                .or(() -> Holds.of(state).holdGroup(id).map(open -> open.phases()))
                 .orElseGet(() -> event.phases(moment));
     }
 

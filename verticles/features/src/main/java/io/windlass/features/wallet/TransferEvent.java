@@ -4,16 +4,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.rule.Moment;
 
 /** An event that a transfer id points to: the outcome, or the start of a pending transfer. */
-sealed interface TransferEvent extends WalletEvent
-        permits Transferred,
-                TransferRefused,
-                TransferNoted,
-                NotedRefused,
-                TransferReserved,
-                ReserveRefused,
-                TransferEnded,
-                GroupEvent,
-                HoldGroupEvent {
+interface TransferEvent extends WalletEvent {
     /** The URL path segment of transfers. */
     String TRANSFERS = "transfers";
 

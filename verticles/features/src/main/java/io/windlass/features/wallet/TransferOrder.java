@@ -45,14 +45,7 @@ public record TransferOrder(
      * @param channels the orderer's channels
      */
     public static Optional<Unavailable> refusal(Channels channels, int partition) {
-        return channels.isFull(ChannelAddress.of(partition, Crossings.SYSTEM))
-                ? Optional.of(
-                        new Unavailable(
-                                Unavailable.Reason.OVERLOADED,
-                                "partition "
-                                        + partition
-                                        + " is behind: send the same request again later"))
-                : Optional.empty();
+        return Crossings.refusal(channels, partition);
     }
 
     /**

@@ -36,7 +36,7 @@ record TransferOrdered(OrderTransfer cause, boolean isOpen, int refusal, long av
         state.channels().receive(cause.arrival());
         Ordered order = Ordered.of(cause);
         if (isOpen) {
-            state.crossings().keep(order);
+            OpenOrders.of(state).keep(order);
         } else {
             order.tell(state.channels(), moment, refusal, available, moment.sequence() + 1);
         }

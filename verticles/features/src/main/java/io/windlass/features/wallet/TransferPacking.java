@@ -15,17 +15,17 @@ import java.util.Optional;
  * items take the normal reader, which reports errors.
  */
 final class TransferPacking implements Packing<Wallets> {
-    static final int FROM = TransferEndpoints.FIELDS.indexOf(WalletFields.FROM);
-    static final int TO = TransferEndpoints.FIELDS.indexOf(WalletFields.TO);
-    static final int ID = TransferEndpoints.FIELDS.indexOf(WalletFields.TRANSACTION_ID);
-    private static final int AMOUNT = TransferEndpoints.FIELDS.indexOf(WalletFields.AMOUNT);
-    private static final int CURRENCY = TransferEndpoints.FIELDS.indexOf(WalletFields.CURRENCY);
-    private static final int STRATEGY = TransferEndpoints.FIELDS.indexOf(WalletFields.STRATEGY);
-    private static final int WAIT = TransferEndpoints.FIELDS.indexOf(WalletFields.WAIT);
+    static final int FROM = WalletFields.OF_TRANSFER.indexOf(WalletFields.FROM);
+    static final int TO = WalletFields.OF_TRANSFER.indexOf(WalletFields.TO);
+    static final int ID = WalletFields.OF_TRANSFER.indexOf(WalletFields.TRANSACTION_ID);
+    private static final int AMOUNT = WalletFields.OF_TRANSFER.indexOf(WalletFields.AMOUNT);
+    private static final int CURRENCY = WalletFields.OF_TRANSFER.indexOf(WalletFields.CURRENCY);
+    private static final int STRATEGY = WalletFields.OF_TRANSFER.indexOf(WalletFields.STRATEGY);
+    private static final int WAIT = WalletFields.OF_TRANSFER.indexOf(WalletFields.WAIT);
 
     private static final int DESCRIPTION =
-            TransferEndpoints.FIELDS.indexOf(WalletFields.DESCRIPTION);
-    private static final int METADATA = TransferEndpoints.FIELDS.indexOf(WalletFields.METADATA);
+            WalletFields.OF_TRANSFER.indexOf(WalletFields.DESCRIPTION);
+    private static final int METADATA = WalletFields.OF_TRANSFER.indexOf(WalletFields.METADATA);
 
     /** Shared by all batches: accounts recur, and hashing an id is as costly as parsing it. */
     private static final KeptNames NAMES = new KeptNames();

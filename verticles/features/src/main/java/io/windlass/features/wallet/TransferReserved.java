@@ -27,7 +27,7 @@ record TransferReserved(TransferAcross cause, Touched from) implements TransferE
         Transfer transfer = cause.transfer();
         state.touch(from, moment.sequence());
         state.reversals().give(transfer);
-        state.crossings().begin(transfer, cause.partition(), moment);
+        Sagas.of(state).begin(transfer, cause.partition(), moment);
         state.channels()
                 .send(
                         moment,
@@ -58,7 +58,7 @@ record TransferReserved(TransferAcross cause, Touched from) implements TransferE
 
     @Override
     public Phases phases(Moment moment) {
-        return Phases.begun(moment, cause.partition());
+        return SagaPhases.begun(moment, cause.partition());
     }
 
     static TransferReserved read(Source source) {

@@ -102,7 +102,7 @@ final class TransferSearch implements Verb.Gathering<Wallets> {
 
         @Override
         public Finding<Wallets> ask(Wallets committed, Moment now) {
-            long begun = committed.crossings().begun(source, id);
+            long begun = committed.begun(source, id);
             long sequence =
                     begun != 0
                             ? begun

@@ -21,7 +21,7 @@ record TryBranch(Arrival arrival, OpenGroup.Id id, int tenant, List<Share> share
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
-        boolean isCancelled = state.crossings().branch(id).isPresent();
+        boolean isCancelled = TccGroups.of(state).branch(id).isPresent();
         if (isCancelled) {
             Denial denial = new Denial(WalletRejection.TRANSFER_CANCELLED, 0);
             FailedLeg late = new FailedLeg(shares.get(0).leg(), denial);

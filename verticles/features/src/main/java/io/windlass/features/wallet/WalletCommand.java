@@ -11,32 +11,7 @@ import io.windlass.kernel.rule.Outcome;
  *
  * <p>Numbers 0x0101 to 0x017F, never reused; components are the layout.
  */
-sealed interface WalletCommand extends RecordCommand<Wallets>
-        permits OpenAccount,
-                AccountCommand,
-                StripingCommand,
-                Transfer,
-                CurrencyCommand,
-                TransferAcross,
-                CreditTransfer,
-                EndTransfer,
-                OrderTransfer,
-                OrderAccount,
-                NotedTransfer,
-                GroupTransfer,
-                TryBranch,
-                EndBranch,
-                HearBranch,
-                PlaceHold,
-                HoldAcross,
-                PayBranch,
-                HoldGroup,
-                TryPart,
-                EndPart,
-                HearPart,
-                CaptureAcross,
-                HoldCommand,
-                ExpireHold {
+interface WalletCommand extends RecordCommand<Wallets> {
     int TRANSFER = 0x0106;
 
     /** A refusal that logs nothing. */

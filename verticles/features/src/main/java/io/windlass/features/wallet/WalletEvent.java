@@ -11,28 +11,12 @@ import java.util.List;
  * <p>Numbers 0x0181 to 0x01FF, never reused; every layout is little-endian, drawn in the class that
  * has it and guarded by a golden file.
  */
-sealed interface WalletEvent extends DescribedEvent<Wallets>
-        permits AccountEvent,
-                StripingEvent,
-                TransferEvent,
-                CurrencyEvent,
-                CreditDecided,
-                TransferOrdered,
-                AccountOrdered,
-                HoldEvent,
-                GroupHeard,
-                BranchTried,
-                BranchEnded,
-                BranchPaid,
-                PartTried,
-                PartEnded,
-                PartHeard,
-                CaptureEvent {
+interface WalletEvent extends DescribedEvent<Wallets> {
     int TRANSFERRED = 0x0186;
     int TRANSFER_REFUSED = 0x0187;
 
     @Override
     default List<Notice> notices(Wallets committed, Moment moment) {
-        return EventData.notices(this, moment, committed);
+        return committed.notices(this, moment);
     }
 }

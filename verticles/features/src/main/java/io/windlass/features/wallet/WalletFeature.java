@@ -22,13 +22,37 @@ public final class WalletFeature implements ChannelFeature<Wallets> {
     private static final int DUE_MAX = 1_000;
     private static final List<MessageType<Command<Wallets>>> COMMANDS =
             Stream.concat(
-                            MessageTypes.<Command<Wallets>>of(WalletCommand.class).stream(),
+                            MessageTypes.<Command<Wallets>>of(
+                                    OpenAccount.class,
+                                    AccountCommand.class,
+                                    StripingCommand.class,
+                                    Transfer.class,
+                                    CurrencyCommand.class,
+                                    TransferAcross.class,
+                                    CreditTransfer.class,
+                                    EndTransfer.class,
+                                    OrderTransfer.class,
+                                    OrderAccount.class,
+                                    NotedTransfer.class,
+                                    GroupTransfer.class,
+                                    TryBranch.class,
+                                    EndBranch.class,
+                                    HearBranch.class,
+                                    PlaceHold.class,
+                                    HoldAcross.class,
+                                    PayBranch.class,
+                                    HoldGroup.class,
+                                    TryPart.class,
+                                    EndPart.class,
+                                    HearPart.class,
+                                    CaptureAcross.class,
+                                    HoldCommand.class,
+                                    ExpireHold.class)
+                                    .stream(),
                             Stream.of(Crossings.CHANNELS.<Wallets>command()))
                     .toList();
     private static final List<MessageType<Event<Wallets>>> EVENTS =
-            Stream.concat(
-                            MessageTypes.<Event<Wallets>>of(WalletEvent.class).stream(),
-                            Stream.of(Crossings.CHANNELS.<Wallets>event()))
+            Stream.concat(EventTypes.ALL.stream(), Stream.of(Crossings.CHANNELS.<Wallets>event()))
                     .toList();
 
     @Override
@@ -43,18 +67,12 @@ public final class WalletFeature implements ChannelFeature<Wallets> {
 
     @Override
     public List<RowType<?>> tables() {
-        return Stream.of(
-                        Wallets.TABLES,
-                        Crossings.TABLES,
-                        Stripes.TABLES,
-                        List.of(Hold.ROWS, HoldClaim.ROWS, Reversal.GIVEN, Reversal.TAKEN))
-                .<RowType<?>>flatMap(List::stream)
-                .toList();
+        return WalletState.ALL_TABLES;
     }
 
     @Override
     public Wallets state(TableSource source) {
-        return new Wallets(source);
+        return new WalletState(source);
     }
 
     @Override
@@ -129,7 +147,7 @@ public final class WalletFeature implements ChannelFeature<Wallets> {
     /** Returns the commands that release expired holds. */
     @Override
     public List<Command<Wallets>> due(Wallets committed, long nowNanos) {
-        return committed.holds().over(nowNanos, DUE_MAX).stream()
+        return Holds.of(committed).over(nowNanos, DUE_MAX).stream()
                 .<Command<Wallets>>map(hold -> new ExpireHold(hold.id()))
                 .toList();
     }

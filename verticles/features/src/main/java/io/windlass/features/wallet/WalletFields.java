@@ -119,6 +119,19 @@ final class WalletFields {
                     Amounts.NOT_POSITIVE,
                     Amounts.OUT_OF_RANGE);
 
+    /** The fields of a transfer, in the order of validation. */
+    static final List<Field<?>> OF_TRANSFER =
+            List.of(
+                    FROM,
+                    TO,
+                    AMOUNT,
+                    CURRENCY,
+                    TRANSACTION_ID,
+                    STRATEGY,
+                    WAIT,
+                    DESCRIPTION,
+                    METADATA);
+
     private WalletFields() {}
 
     /** The id of a request that moves or reserves money. */

@@ -8,7 +8,9 @@ import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.rule.DecidedId;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.NamedRow;
+import io.windlass.kernel.rule.Notice;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
@@ -21,8 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The wallet state of one partition, which commands read and events update. */
-final class Wallets implements ChannelState {
+/**
+ * The wallet state of one partition, which commands read and events update. The packages above the
+ * ledger keep their tables in {@linkplain #part parts}.
+ */
+abstract class Wallets implements ChannelState {
     private static final RowType<NamedRow> NAMES = NamedRow.rows("account-names");
     private static final RowType<DecidedId> IDS = DecidedId.rows("transaction-ids");
 
@@ -42,14 +47,12 @@ final class Wallets implements ChannelState {
     private final Rows<Registry> registries;
     private final ByteStore bytes;
     private final Crossings crossings;
-    private final Holds holds;
     private final Stripes stripes;
     private final Reversals reversals;
     private final AccountView debited = AccountView.unset();
     private final AccountView credited = AccountView.unset();
-    private final StandingHistory past = new StandingHistory();
 
-    Wallets(TableSource source) {
+    protected Wallets(TableSource source) {
         this.accounts = source.rows(AccountRow.ROWS);
         this.details = source.rows(AccountDetail.ROWS);
         this.names = source.rows(NAMES);
@@ -59,16 +62,19 @@ final class Wallets implements ChannelState {
         this.bytes = source.bytes();
         this.crossings = new Crossings(source);
         this.stripes = new Stripes(source);
-        this.holds = new Holds(this, source);
         this.reversals = new Reversals(source);
     }
 
-    /** The index for reconstructing past balances. */
-    StandingHistory past() {
-        return past;
-    }
+    /** The state that a package above the ledger keeps. */
+    abstract <T> T part(Class<T> type);
 
-    /** The transfers between this partition and others. */
+    /** The sequence at which an open request of any protocol has taken this id, or 0. */
+    abstract long begun(Id128 source, Id128 id);
+
+    /** The notices that external consumers get of an event. */
+    abstract List<Notice> notices(WalletEvent event, Moment moment);
+
+    /** The channels and clearing accounts between this partition and others. */
     Crossings crossings() {
         return crossings;
     }
@@ -76,11 +82,6 @@ final class Wallets implements ChannelState {
     /** The accounts that have a part in every partition. */
     Stripes stripes() {
         return stripes;
-    }
-
-    /** The open holds. */
-    Holds holds() {
-        return holds;
     }
 
     /** The reversed amounts of transfers. */
@@ -215,7 +216,7 @@ final class Wallets implements ChannelState {
 
     /** Whether an id of a source account was used. */
     boolean isUsed(Id128 source, Id128 id) {
-        return ids.contains(Key.of(source, id)) || crossings.begun(source, id) != 0;
+        return ids.contains(Key.of(source, id)) || begun(source, id) != 0;
     }
 
     Registry registry() {

@@ -130,7 +130,7 @@ class HoldTest {
     void aCaptureAndTheExpiryNeverBothSucceed() {
         wallet.hold("h-1", "alice", "shop", "7.00", 1);
         HoldCommand.Target target = new HoldCommand.Target(0, "alice", id("h-1"));
-        long end = wallet.state().holds().find(target.key()).orElseThrow().expiresAtNanos();
+        long end = Holds.of(wallet.state()).find(target.key()).orElseThrow().expiresAtNanos();
         HoldCommand capture = new HoldCommand.CaptureHold(target, id("c"), "", "", false, false);
         for (long time = end - 1; time <= end + 1; time++) {
             Moment now = new Moment(1, wallet.logged() + 1L, time);

@@ -67,7 +67,7 @@ class OutageTest {
     /** T23, T35: the backlog for one partition is bounded. */
     @Test
     void aFullChannelRefusesTransfersToItsPartitionAlone() {
-        Channels channels = new Wallets(wallet.at(1).tables().decided()).channels();
+        Channels channels = new WalletState(wallet.at(1).tables().decided()).channels();
         int second = ChannelAddress.of(2, Crossings.SYSTEM);
         for (int sent = 0; sent < 1 << 18; sent++) {
             channels.send(new Moment(1, 1, 1), second, any -> new CurrencyCommand.AdoptEdition(1));

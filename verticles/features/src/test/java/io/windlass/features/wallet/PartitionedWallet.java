@@ -273,7 +273,7 @@ final class PartitionedWallet {
     }
 
     Wallets committed(int partition) {
-        return new Wallets(at(partition).tables().committed());
+        return new WalletState(at(partition).tables().committed());
     }
 
     LiveRun<Wallets> at(int partition) {

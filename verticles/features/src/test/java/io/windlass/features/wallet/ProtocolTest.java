@@ -63,7 +63,7 @@ class ProtocolTest {
         Command<Wallets> late = number(attempt("shop", 400));
         wallet.submit(late);
         wallet.pass(Duration.ofDays(365));
-        assertEquals(Optional.empty(), wallet.state().crossings().branch(ID));
+        assertEquals(Optional.empty(), TccGroups.of(wallet.state()).branch(ID));
 
         wallet.submit(late);
 
@@ -125,7 +125,7 @@ class ProtocolTest {
         send(attempt("shop", 400));
         assertEquals(Optional.of(WalletRejection.TRANSFER_CANCELLED), refusal());
         // and then there is nothing to remember
-        assertEquals(Optional.empty(), wallet.state().crossings().branch(ID));
+        assertEquals(Optional.empty(), TccGroups.of(wallet.state()).branch(ID));
     }
 
     /** T14: without a try the receiver may still refuse, and the money is free again. */

@@ -142,7 +142,7 @@ final class WalletFixture {
     }
 
     private Wallets committed() {
-        return new Wallets(live().tables().committed());
+        return new WalletState(live().tables().committed());
     }
 
     /** Lets time pass, with what becomes due. */

@@ -112,7 +112,7 @@ class WalletOrdersTest {
     }
 
     private List<String> outcomes() {
-        Wallets committed = new Wallets(wallet.live().tables().committed());
+        Wallets committed = new WalletState(wallet.live().tables().committed());
         return Mail.to(SYSTEM, committed).stream().map(WalletOrdersTest::words).toList();
     }
 

@@ -30,15 +30,20 @@ public final class MessageTypes {
     private MessageTypes() {}
 
     /**
-     * The types of all records that a sealed interface permits, for each version that was written.
-     * A record that has methods {@code write(Sink)} and {@code static read(Source)} of its own is
-     * read by them.
+     * The types of these records and of all that these sealed interfaces permit, for each version
+     * that was written. A record that has methods {@code write(Sink)} and {@code static
+     * read(Source)} of its own is read by them.
      *
      * @param <M> commands or events of one feature
      */
+    @SafeVarargs
     @SuppressWarnings("unchecked")
-    public static <M> List<MessageType<M>> of(Class<? extends M> messages) {
-        return (List<MessageType<M>>) TYPES.get(messages);
+    public static <M> List<MessageType<M>> of(Class<? extends M>... roots) {
+        List<MessageType<M>> types = new ArrayList<>();
+        for (Class<? extends M> root : roots) {
+            types.addAll((List<MessageType<M>>) TYPES.get(root));
+        }
+        return List.copyOf(types);
     }
 
     /** The number of a record's message. */

@@ -1,0 +1,70 @@
+package io.windlass.features.wallet;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Notice;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.TableSource;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Joins the ledger of one partition with the state of each protocol. */
+final class WalletState extends Wallets {
+    /** All tables, in the order in which snapshots store them. */
+    static final List<RowType<?>> ALL_TABLES =
+            Stream.of(
+                            TABLES,
+                            List.of(
+                                    OpenTransfer.ROWS,
+                                    Transit.ROWS,
+                                    Ordered.ROWS,
+                                    OpenGroup.ROWS,
+                                    TriedHold.ROWS,
+                                    Branch.ROWS,
+                                    OpenHoldGroup.ROWS,
+                                    GroupPart.ROWS),
+                            Crossings.CHANNELS.all(),
+                            Stripes.TABLES,
+                            List.of(Hold.ROWS, HoldClaim.ROWS, Reversal.GIVEN, Reversal.TAKEN))
+                    .<RowType<?>>flatMap(List::stream)
+                    .toList();
+
+    private final Sagas sagas;
+    private final TccGroups groups;
+    private final Holds holds;
+    private final Object[] parts;
+
+    WalletState(TableSource source) {
+        super(source);
+        OpenOrders orders = new OpenOrders(this, source);
+        this.sagas = new Sagas(source, orders::tell);
+        this.holds = new Holds(this, source);
+        this.groups = new TccGroups(source, holds::answered);
+        this.parts = new Object[] {sagas, groups, holds, orders, new StandingHistory()};
+    }
+
+    @Override
+    <T> T part(Class<T> type) {
+        for (Object part : parts) {
+            if (type.isInstance(part)) {
+                return type.cast(part);
+            }
+        }
+        throw new Invariant("the wallet has no part " + type.getName());
+    }
+
+    @Override
+    long begun(Id128 source, Id128 id) {
+        long sequence = sagas.begun(source, id);
+        if (sequence == 0) {
+            sequence = groups.begun(source, id);
+        }
+        return sequence == 0 ? holds.begun(source, id) : sequence;
+    }
+
+    @Override
+    List<Notice> notices(WalletEvent event, Moment moment) {
+        return EventData.notices(event, moment, this);
+    }
+}
