@@ -39,8 +39,8 @@ record DeliverableRange(String topic, Lane.Id lane, long from, long to, Optional
     }
 
     /** The part of this range before {@code end}. */
-    Take.Portion until(long end) {
-        return new Take.Portion(topic, lane, from, end, deliveries(), span.isEmpty());
+    Portion until(long end) {
+        return new Portion(topic, lane, from, end, deliveries(), span.isEmpty());
     }
 
     Broker.NamedLane name() {

@@ -160,8 +160,7 @@ final class FetchBatches implements Question<Topics> {
                                 type -> false,
                                 logged -> {
                                     for (Copy copy : all) {
-                                        copy.from
-                                                .batchIn(logged.event())
+                                        Sent.batchAt(copy.from, logged.event())
                                                 .copyTo(copy.to, copy.from.offset());
                                     }
                                 }));

@@ -14,7 +14,7 @@ final class Handout {
     private final PollRequest request;
     private final List<Polled.Given> kept = new ArrayList<>();
     private final List<Polled.Given> offered = new ArrayList<>();
-    private final List<Take.Portion> portions = new ArrayList<>();
+    private final List<Portion> portions = new ArrayList<>();
     private int keptBytes;
     private int offeredBytes;
 

@@ -174,7 +174,7 @@ final class LiveTopic implements Follower<Topics> {
                 return new Finding.Logged<>(
                         place.sequence(),
                         (rows, event, moment) -> {
-                            Batch batch = place.batchIn(event);
+                            Batch batch = Sent.batchAt(place, event);
                             take(partition, batch, place.offset(), next);
                             turn = index + 1;
                             return goOn(rows, partitions, turn);

@@ -78,7 +78,7 @@ record LogSource(Unpacker unpacker) implements PollSource {
         return new Finding.Logged<>(
                 place.sequence(),
                 (later, event, moment) -> {
-                    Batch batch = place.batchIn(event);
+                    Batch batch = Sent.batchAt(place, event);
                     List<KeyedValue> contents =
                             batch.messages(unpacker).stream()
                                     .skip(offset - place.offset())

@@ -1,7 +1,5 @@
 package io.windlass.features.queue;
 
-import io.windlass.kernel.rule.Event;
-
 /**
  * The location of a batch of messages in the log.
  *
@@ -24,10 +22,5 @@ record Place(long offset, long sequence, int part, int bytes, long timeNanos) {
     /** A client's time in nanoseconds since 1970, clamped to the range of a long. */
     static long nanos(long millis) {
         return Math.max(0, Math.min(millis, Long.MAX_VALUE / NANOS_PER_MILLI)) * NANOS_PER_MILLI;
-    }
-
-    /** Its batch in the event with its sequence. */
-    Batch batchIn(Event<Topics> event) {
-        return ((Sent) event).cause().parts().get(part).batch();
     }
 }

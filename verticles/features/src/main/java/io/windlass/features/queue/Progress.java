@@ -106,7 +106,7 @@ record Progress(
     }
 
     /** Records a redelivery of {@code portion}. */
-    Progress again(Take.Portion portion, Optional<Span> by) {
+    Progress again(Portion portion, Optional<Span> by) {
         Span old = open(portion.from(), portion.deliveries()).orElseThrow();
         return replaced(portion.from(), portion.to(), old, by);
     }

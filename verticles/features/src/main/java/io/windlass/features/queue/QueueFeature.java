@@ -21,9 +21,49 @@ import java.util.stream.Stream;
 /** The message queue, served over HTTP and the Kafka protocol. */
 public final class QueueFeature implements Feature<Topics> {
     private static final List<MessageType<Command<Topics>>> COMMANDS =
-            MessageTypes.of(QueueCommand.class);
+            MessageTypes.of(
+                    PutTopic.class,
+                    RemoveTopic.class,
+                    Send.class,
+                    Trim.class,
+                    Deliver.class,
+                    ForgetSentIds.class,
+                    Join.class,
+                    Assign.class,
+                    Beat.class,
+                    Leave.class,
+                    EndJoining.class,
+                    SetOffsets.class,
+                    RemoveGroup.class,
+                    NumberProducer.class,
+                    ForgetProducers.class,
+                    Take.class,
+                    Acknowledge.class,
+                    Bury.class,
+                    Redrive.class,
+                    ForgetLetters.class);
     private static final List<MessageType<Event<Topics>>> EVENTS =
-            MessageTypes.of(QueueEvent.class);
+            MessageTypes.of(
+                    TopicPut.class,
+                    TopicRemoved.class,
+                    Sent.class,
+                    Trimmed.class,
+                    Delivered.class,
+                    SentIdsForgotten.class,
+                    Joined.class,
+                    Assigned.class,
+                    Seen.class,
+                    Left.class,
+                    JoiningEnded.class,
+                    OffsetsSet.class,
+                    GroupRemoved.class,
+                    ProducerNumbered.class,
+                    ProducersForgotten.class,
+                    Taken.class,
+                    Acknowledged.class,
+                    Buried.class,
+                    Redriven.class,
+                    LettersForgotten.class);
 
     private final List<Endpoint<Topics>> endpoints;
 

@@ -58,7 +58,7 @@ final class ReadLane implements Question<Topics> {
         return new Finding.Logged<>(
                 place.sequence(),
                 (rows, event, moment) -> {
-                    Batch batch = place.batchIn(event);
+                    Batch batch = Sent.batchAt(place, event);
                     long behind = take(batch, place.offset(), next);
                     return goOn(rows, rows.lane(lane.id()).orElse(lane), behind);
                 });

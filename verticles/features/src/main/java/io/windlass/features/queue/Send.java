@@ -114,7 +114,12 @@ record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
                             () ->
                                     state.sentIds
                                             .find(new SentId.Id(topic.number(), id))
-                                            .map(SentId::put));
+                                            .map(
+                                                    used ->
+                                                            new Sent.Put(
+                                                                    used.partition(),
+                                                                    used.offset(),
+                                                                    false)));
         }
 
         private long offset(Part part) {

@@ -5,6 +5,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Map;
@@ -101,5 +102,10 @@ record Sent(Send cause, List<Put> puts) implements QueueEvent {
                 out.number("offset", offset);
             }
         };
+    }
+
+    /** The batch at {@code place}; {@code event} is the one with its sequence. */
+    static Batch batchAt(Place place, Event<Topics> event) {
+        return ((Sent) event).cause().parts().get(place.part()).batch();
     }
 }

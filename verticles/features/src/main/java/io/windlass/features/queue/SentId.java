@@ -16,11 +16,6 @@ record SentId(Id id, int partition, long offset, long endsAtNanos) {
     /** In place of an offset: the message is delivered later. */
     static final long DELAYED = -1;
 
-    /** The result to return for a duplicate of the message. */
-    Sent.Put put() {
-        return new Sent.Put(partition, offset, false);
-    }
-
     boolean hasEnded(Moment moment) {
         return endsAtNanos <= moment.timeNanos();
     }

@@ -1,7 +1,6 @@
 package io.windlass.features.queue;
 
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.protocol.Broker;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -18,21 +17,6 @@ import java.util.Optional;
 @Message(value = 0x0810, format = 2)
 record Take(Group.Id group, String member, List<Portion> portions, long visibleNanos)
         implements QueueCommand {
-    /**
-     * Consecutive messages.
-     *
-     * @param deliveries how often they were handed out before
-     * @param isNew whether they are new to the group
-     */
-    record Portion(String topic, Lane.Id lane, long from, long to, int deliveries, boolean isNew) {
-        /** Its lane. The mirror of a topic in Kafka has no row for it before the first delivery. */
-        Optional<Lane> find(Topics state, Group.Id group) {
-            Broker.NamedLane name = new Broker.NamedLane(topic, lane.partition());
-            return state.lane(lane)
-                    .or(() -> state.lane(group.tenant(), name))
-                    .filter(found -> found.id().equals(lane));
-        }
-    }
 
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
@@ -52,7 +36,8 @@ record Take(Group.Id group, String member, List<Portion> portions, long visibleN
                         .map(one -> Lanes.assigned(one.assignment()))
                         .orElse(Lanes.NONE);
         return found.state().phase() == Group.Phase.STABLE
-                && portions.stream().allMatch(one -> own.contains(one.topic, one.lane.partition()));
+                && portions.stream()
+                        .allMatch(one -> own.contains(one.topic(), one.lane().partition()));
     }
 
     private static boolean isOpen(Topics state, Group found, Portion portion) {
@@ -61,10 +46,10 @@ record Take(Group.Id group, String member, List<Portion> portions, long visibleN
             return false;
         }
         Progress progress = state.readers.progress(found, lane.get());
-        return portion.isNew
-                ? portion.from == progress.next()
-                : progress.open(portion.from, portion.deliveries)
-                        .filter(span -> portion.to <= span.to())
+        return portion.isNew()
+                ? portion.from() == progress.next()
+                : progress.open(portion.from(), portion.deliveries())
+                        .filter(span -> portion.to() <= span.to())
                         .isPresent();
     }
 

@@ -11,7 +11,7 @@ record Taken(Take cause) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
         Group group = state.readers.group(cause.group());
-        for (Take.Portion portion : cause.portions()) {
+        for (Portion portion : cause.portions()) {
             Lane lane = portion.find(state, cause.group()).orElseThrow();
             state.keep(lane);
             if (cause.member().isEmpty()) {

@@ -1,0 +1,20 @@
+package io.windlass.features.queue;
+
+import io.windlass.kernel.protocol.Broker;
+import java.util.Optional;
+
+/**
+ * Consecutive messages.
+ *
+ * @param deliveries how often they were handed out before
+ * @param isNew whether they are new to the group
+ */
+record Portion(String topic, Lane.Id lane, long from, long to, int deliveries, boolean isNew) {
+    /** Its lane. The mirror of a topic in Kafka has no row for it before the first delivery. */
+    Optional<Lane> find(Topics state, Group.Id group) {
+        Broker.NamedLane name = new Broker.NamedLane(topic, lane.partition());
+        return state.lane(lane)
+                .or(() -> state.lane(group.tenant(), name))
+                .filter(found -> found.id().equals(lane));
+    }
+}
