@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard;
 
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
@@ -139,5 +140,10 @@ final class LeaderboardFields {
                 type,
                 example,
                 FieldType.INVALID_FIELD);
+    }
+
+    /** The value of a field, or {@code usual} if the request omits it. */
+    static int number(Request request, Field<Long> field, int usual) {
+        return request.find(field).map(Math::toIntExact).orElse(usual);
     }
 }

@@ -223,7 +223,7 @@ final class RankEndpoints {
     }
 
     private static Answer seasons(Request request, Leaderboards state, Leaderboard leaderboard) {
-        int limit = number(request, LeaderboardFields.LIMIT, 100);
+        int limit = LeaderboardFields.number(request, LeaderboardFields.LIMIT, 100);
         List<Document> seasons =
                 state.seasons(leaderboard, limit).stream()
                         .map(
@@ -235,8 +235,8 @@ final class RankEndpoints {
     }
 
     private static Answer top(Request request, Leaderboards state, Leaderboard leaderboard) {
-        int limit = number(request, LeaderboardFields.LIMIT, 100);
-        int from = number(request, LeaderboardFields.CURSOR, 0);
+        int limit = LeaderboardFields.number(request, LeaderboardFields.LIMIT, 100);
+        int from = LeaderboardFields.number(request, LeaderboardFields.CURSOR, 0);
         Header header = Header.of(state, leaderboard);
         List<Entry> entries = state.view().read(leaderboard, from, limit);
         int next = from + entries.size();
@@ -264,14 +264,18 @@ final class RankEndpoints {
                         .around(
                                 leaderboard,
                                 place.getAsInt(),
-                                number(request, LeaderboardFields.SIDE, 4));
+                                LeaderboardFields.number(request, LeaderboardFields.SIDE, 4));
         return Answer.done(out -> out.list("entries", LeaderboardDocuments.entries(entries)));
     }
 
     /** A user without a score gets the top entries but no neighbours. */
     private static Answer view(Request request, Leaderboards state, Leaderboard leaderboard) {
         List<Entry> top =
-                state.view().read(leaderboard, 0, number(request, LeaderboardFields.TOP, 10));
+                state.view()
+                        .read(
+                                leaderboard,
+                                0,
+                                LeaderboardFields.number(request, LeaderboardFields.TOP, 10));
         OptionalInt place = place(request, LeaderboardFields.USER_QUERY, state, leaderboard);
         List<Entry> around =
                 place.isEmpty()
@@ -280,7 +284,8 @@ final class RankEndpoints {
                                 .around(
                                         leaderboard,
                                         place.getAsInt(),
-                                        number(request, LeaderboardFields.AROUND, 4));
+                                        LeaderboardFields.number(
+                                                request, LeaderboardFields.AROUND, 4));
         return Answer.done(LeaderboardDocuments.view(Header.of(state, leaderboard), top, around));
     }
 
@@ -307,9 +312,5 @@ final class RankEndpoints {
                                                 request.tenant(),
                                                 request.get(LeaderboardFields.ID),
                                                 name.get())));
-    }
-
-    static int number(Request request, Field<Long> field, int usual) {
-        return request.find(field).map(Math::toIntExact).orElse(usual);
     }
 }

@@ -24,8 +24,10 @@ final class SpreadRanks {
     private SpreadRanks() {}
 
     static Round top(Request request) {
-        int from = Math.min(RankEndpoints.number(request, LeaderboardFields.CURSOR, 0), LISTED_MAX);
-        int limit = RankEndpoints.number(request, LeaderboardFields.LIMIT, 100);
+        int from =
+                Math.min(
+                        LeaderboardFields.number(request, LeaderboardFields.CURSOR, 0), LISTED_MAX);
+        int limit = LeaderboardFields.number(request, LeaderboardFields.LIMIT, 100);
         return new Top(
                 Math.min(from + limit, LISTED_MAX),
                 (header, entries) -> {
@@ -59,7 +61,7 @@ final class SpreadRanks {
         return around(
                 request,
                 request.get(LeaderboardFields.USER_PATH),
-                RankEndpoints.number(request, LeaderboardFields.SIDE, 4),
+                LeaderboardFields.number(request, LeaderboardFields.SIDE, 4),
                 new Done(Answer.rejected(LeaderboardRejection.USER_NOT_RANKED)),
                 entries ->
                         new Done(
@@ -71,10 +73,10 @@ final class SpreadRanks {
     }
 
     static Round view(Request request) {
-        int each = RankEndpoints.number(request, LeaderboardFields.AROUND, 4);
+        int each = LeaderboardFields.number(request, LeaderboardFields.AROUND, 4);
         Optional<String> user = request.find(LeaderboardFields.USER_QUERY);
         return new Top(
-                RankEndpoints.number(request, LeaderboardFields.TOP, 10),
+                LeaderboardFields.number(request, LeaderboardFields.TOP, 10),
                 (header, top) -> {
                     Function<List<Entry>, Step> end =
                             around ->
@@ -112,7 +114,7 @@ final class SpreadRanks {
 
     /** Each partition closes its seasons independently, so their end times differ slightly. */
     static Round seasons(Request request) {
-        int limit = RankEndpoints.number(request, LeaderboardFields.LIMIT, 100);
+        int limit = LeaderboardFields.number(request, LeaderboardFields.LIMIT, 100);
         List<Season> seasons = new ArrayList<>();
         int[] totals = new int[limit];
         return new Round() {
