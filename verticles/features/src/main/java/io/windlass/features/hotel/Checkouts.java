@@ -32,8 +32,8 @@ final class Checkouts {
                                     "The URL that the guest returns to after paying by card,"
                                             + " instead of an account.",
                             example = "https://hotel.example/thanks",
-                            max = PaymentOrder.URL_CHARS_MAX,
-                            pattern = PaymentOrder.URL_PATTERN)
+                            max = PaymentSettings.URL_CHARS_MAX,
+                            pattern = PaymentSettings.URL_PATTERN)
                     Optional<String> returnUrl) {}
 
     static Endpoint<Hotels> endpoint(String path, PaymentSettings payments) {
@@ -68,7 +68,7 @@ final class Checkouts {
                                         place -> new PayReservation(id, account, place)))
                 .orElseGet(
                         () -> {
-                            PaymentOrder.Ticket ticket = payments.ticket(tenant);
+                            PaymentSettings.Ticket ticket = payments.ticket(tenant);
                             String url = paying.returnUrl.orElseThrow();
                             return intent(
                                     id,

@@ -1,6 +1,7 @@
 package io.windlass.features.hotel;
 
 import io.windlass.features.payment.PaymentOrder;
+import io.windlass.features.payment.PaymentSettings;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Event;
@@ -18,7 +19,7 @@ import java.util.Optional;
  * @param partition the partition of payments; 0 for the hotel's own
  */
 @Message(value = 0x060B, format = 2)
-record PayOnline(Reservation.Id id, String returnUrl, PaymentOrder.Ticket ticket, int partition)
+record PayOnline(Reservation.Id id, String returnUrl, PaymentSettings.Ticket ticket, int partition)
         implements HotelCommand, LastingCommand<Hotels> {
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {

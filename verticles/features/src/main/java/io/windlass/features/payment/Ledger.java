@@ -23,6 +23,9 @@ import java.util.List;
  * a row and is ordered again. Used by events only.
  */
 final class Ledger {
+    /** The number of the command that brings the wallet's outcome of a transfer. */
+    static final int SETTLE_TRANSFER = 0x070A;
+
     /** The common prefix, which keeps the accounts in one partition. */
     static final String PREFIX = "payments:";
 
@@ -110,7 +113,7 @@ final class Ledger {
     void send(PendingTransfer posting, Moment moment) {
         postings.put(posting);
         new TransferOrder(
-                        SettleTransfer.NUMBER,
+                        SETTLE_TRANSFER,
                         posting.id().toString(),
                         PREFIX + posting.id() + "-" + posting.retry().attempts(),
                         posting.tenant(),

@@ -65,11 +65,6 @@ record ListPayments(
         }
     }
 
-    /** The group of {@link Payments#paymentsByStatus}. */
-    static long group(int tenant, Payment.Status status) {
-        return (long) tenant << Byte.SIZE | status.code();
-    }
-
     @Override
     public Finding<Payments> ask(Payments committed, Moment now) {
         Optional<Payment> last =
@@ -85,7 +80,7 @@ record ListPayments(
         long time = last.map(Payment::createdAtNanos).orElse(Long.MAX_VALUE);
         for (Payment.Status wanted :
                 status.map(List::of).orElse(List.of(Payment.Status.values()))) {
-            long group = group(tenant, wanted);
+            long group = Payments.statusGroup(tenant, wanted);
             // The payments of one frame have the same time.
             found.addAll(committed.paymentsByStatus.between(group, time, time, Integer.MAX_VALUE));
             found.addAll(committed.paymentsByStatus.descending(group, time - 1, limit + 1));

@@ -112,7 +112,7 @@ record ListStuck(@Tenant int tenant) implements Question<Payments> {
     }
 
     private List<StuckPayment> payments(Payments committed) {
-        long unknown = ListPayments.group(tenant, Payment.Status.UNKNOWN);
+        long unknown = Payments.statusGroup(tenant, Payment.Status.UNKNOWN);
         Stream<Payment> givenUp =
                 committed.paymentsByStatus.between(unknown, 0, Long.MAX_VALUE, COUNT_MAX).stream()
                         .filter(one -> one.retry().isOver());

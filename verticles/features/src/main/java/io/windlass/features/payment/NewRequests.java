@@ -89,7 +89,7 @@ final class NewRequests {
                 NewPayment.class,
                 Payment.Shown.class,
                 (made, request) -> {
-                    PaymentOrder.Ticket ticket = settings.ticket(request.tenant());
+                    PaymentSettings.Ticket ticket = settings.ticket(request.tenant());
                     return Read.good(
                             new ShopCommand.OpenPayment(
                                     made.id,
@@ -119,7 +119,7 @@ final class NewRequests {
                 RecordEndpoint.put(717, path, Endpoint.Scope.OPERATE, "Replaces the risk rules"),
                 RiskRules.class,
                 RiskRules.class,
-                RiskRules::command);
+                RiskCommand.PutRiskRules::of);
     }
 
     private static <F extends Record> Endpoint<Payments> submits(

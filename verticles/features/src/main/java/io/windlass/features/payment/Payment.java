@@ -47,8 +47,8 @@ record Payment(
             @Property(
                             value = "The URL that the buyer returns to.",
                             example = "https://shop.example/thanks",
-                            max = PaymentOrder.URL_CHARS_MAX,
-                            pattern = PaymentOrder.URL_PATTERN)
+                            max = PaymentSettings.URL_CHARS_MAX,
+                            pattern = PaymentSettings.URL_PATTERN)
                     String returnUrl) {}
 
     /**

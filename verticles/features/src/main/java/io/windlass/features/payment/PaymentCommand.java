@@ -6,16 +6,7 @@ import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.rule.Outcome;
 
 /** The commands of payments. Numbers 0x0701 to 0x077F, never reused. */
-sealed interface PaymentCommand extends RecordCommand<Payments>
-        permits ShopCommand,
-                ProviderCommand,
-                SellerCommand,
-                BookCommand,
-                StripeCommand,
-                OrderCommand,
-                RiskCommand,
-                RunCommand,
-                SettleTransfer {
+interface PaymentCommand extends RecordCommand<Payments> {
     /** The answer to a command of the node that comes too late or twice. */
     static Outcome<Payments> nothing() {
         return done(out -> {});

@@ -5,16 +5,7 @@ import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
 
 /** The events of payments. Numbers 0x0781 to 0x07FF, never reused. */
-sealed interface PaymentEvent extends RecordEvent<Payments>
-        permits ShopEvent,
-                ProviderEvent,
-                SellerEvent,
-                BookEvent,
-                StripeEvent,
-                OrderEvent,
-                RiskEvent,
-                RunEvent,
-                TransferSettled {
+interface PaymentEvent extends RecordEvent<Payments> {
     /** The empty answer, for commands that the node sends itself. */
     @Override
     default Answer answer(Payments state, Moment moment) {

@@ -21,12 +21,32 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
 
     private static final List<MessageType<Command<Payments>>> COMMANDS =
             Stream.concat(
-                            MessageTypes.<Command<Payments>>of(PaymentCommand.class).stream(),
+                            MessageTypes.<Command<Payments>>of(
+                                    ShopCommand.class,
+                                    ProviderCommand.class,
+                                    SellerCommand.class,
+                                    BookCommand.class,
+                                    StripeCommand.class,
+                                    OrderCommand.class,
+                                    RiskCommand.class,
+                                    RunCommand.class,
+                                    SettleTransfer.class)
+                                    .stream(),
                             Stream.of(Payments.CHANNELS.<Payments>command()))
                     .toList();
     private static final List<MessageType<Event<Payments>>> EVENTS =
             Stream.concat(
-                            MessageTypes.<Event<Payments>>of(PaymentEvent.class).stream(),
+                            MessageTypes.<Event<Payments>>of(
+                                    ShopEvent.class,
+                                    ProviderEvent.class,
+                                    SellerEvent.class,
+                                    BookEvent.class,
+                                    StripeEvent.class,
+                                    OrderEvent.class,
+                                    RiskEvent.class,
+                                    RunEvent.class,
+                                    TransferSettled.class)
+                                    .stream(),
                             Stream.of(Payments.CHANNELS.<Payments>event()))
                     .toList();
 
@@ -123,7 +143,7 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
     public List<Effect<Payments>> effects(Payments committed, long nowNanos) {
         List<Effect<Payments>> effects =
                 new ArrayList<>(new PaymentEffects(committed, settings, nowNanos).all());
-        effects.addAll(RiskReview.effects(committed, nowNanos));
+        effects.addAll(RiskCalls.effects(committed, nowNanos));
         effects.addAll(new ReconciliationSteps(committed, nowNanos).effects());
         if (settings.stripe().isUsed()) {
             StripeApi api = new StripeApi(settings.stripe());

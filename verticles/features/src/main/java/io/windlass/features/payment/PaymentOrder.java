@@ -25,13 +25,7 @@ public record PaymentOrder(
         Payee payee,
         long amount,
         Denomination money,
-        Ticket ticket) {
-    /** The longest return URL. */
-    public static final int URL_CHARS_MAX = 500;
-
-    /** The pattern of a return URL. */
-    public static final String URL_PATTERN =
-            "^https?://[A-Za-z0-9._\\[\\]:-]+" + "([/?#][A-Za-z0-9._~:/?\\[\\]!$&'()*+,;=%@#-]*)?$";
+        PaymentSettings.Ticket ticket) {
 
     /** An id in the partition where the payments of its tenant live. */
     public static final String HOME = Ledger.PREFIX;
@@ -56,15 +50,6 @@ public record PaymentOrder(
 
     /** The seller who gets the money. */
     public record Payee(String sellerId, String name) {}
-
-    /**
-     * The credentials of a checkout page, drawn before the payment opens.
-     *
-     * @param token the secret part of the page's URL
-     * @param secret the key that signs the sandbox's webhooks
-     * @param isStripe whether the buyer pays at Stripe
-     */
-    public record Ticket(String token, String secret, boolean isStripe) {}
 
     /**
      * Returns an overload answer if the channel to payments is full.

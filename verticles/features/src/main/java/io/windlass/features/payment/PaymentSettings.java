@@ -24,6 +24,13 @@ public record PaymentSettings(
         Stripe stripe,
         Optional<LocalTime> nightly,
         Entropy entropy) {
+    /** The longest return URL. */
+    public static final int URL_CHARS_MAX = 500;
+
+    /** The pattern of a return URL. */
+    public static final String URL_PATTERN =
+            "^https?://[A-Za-z0-9._\\[\\]:-]+" + "([/?#][A-Za-z0-9._~:/?\\[\\]!$&'()*+,;=%@#-]*)?$";
+
     /** The path that the sandbox posts to. */
     static final String WEBHOOKS = "/v1/psp/sandbox/webhooks";
 
@@ -68,9 +75,18 @@ public record PaymentSettings(
                 () -> 7);
     }
 
+    /**
+     * The credentials of a checkout page, drawn before the payment opens.
+     *
+     * @param token the secret part of the page's URL
+     * @param secret the key that signs the sandbox's webhooks
+     * @param isStripe whether the buyer pays at Stripe
+     */
+    public record Ticket(String token, String secret, boolean isStripe) {}
+
     /** Draws the credentials of a new checkout page. */
-    public PaymentOrder.Ticket ticket(int tenant) {
-        return new PaymentOrder.Ticket(tenant + "-" + word(), word(), stripe.isUsed());
+    public Ticket ticket(int tenant) {
+        return new Ticket(tenant + "-" + word(), word(), stripe.isUsed());
     }
 
     /** The address of a buyer's page. */

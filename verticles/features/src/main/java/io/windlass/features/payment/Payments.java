@@ -123,7 +123,7 @@ final class Payments implements ChannelState {
         this.paymentsByStatus =
                 new GroupIndex<>(
                         payments,
-                        one -> ListPayments.group(one.id().tenant(), one.status()),
+                        one -> statusGroup(one.id().tenant(), one.status()),
                         Payment::createdAtNanos);
         this.sellersByCurrency =
                 new GroupIndex<>(sellers, one -> one.id().tenant(), one -> one.money().currency());
@@ -244,5 +244,10 @@ final class Payments implements ChannelState {
                 payment,
                 settings.page(payment.checkout().token(), sessions.contains(payment.id())),
                 position);
+    }
+
+    /** The group of {@link #paymentsByStatus}. */
+    static long statusGroup(int tenant, Payment.Status status) {
+        return (long) tenant << Byte.SIZE | status.code();
     }
 }

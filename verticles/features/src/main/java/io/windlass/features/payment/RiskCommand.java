@@ -1,5 +1,8 @@
 package io.windlass.features.payment;
 
+import io.windlass.features.wallet.Denomination;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -10,6 +13,21 @@ sealed interface RiskCommand extends PaymentCommand {
     /** Replaces the risk rules of a tenant. */
     @Message(value = 0x0716, format = 2)
     record PutRiskRules(RiskRules rules) implements RiskCommand {
+        /** Checks the limits: one with a misspelt currency would let every payment pass. */
+        static Read<PutRiskRules> of(RiskRules rules, Request request) {
+            for (int i = 0; i < rules.amountLimits().size(); i++) {
+                RiskRules.AmountLimit limit = rules.amountLimits().get(i);
+                String field = "amount_limits/" + i;
+                Read<Long> units =
+                        Denomination.of(request, field + "/currency", limit.currency())
+                                .then(money -> money.units(field + "/amount", limit.amount()));
+                if (units instanceof Read.Bad<Long> bad) {
+                    return new Read.Bad<>(bad.why());
+                }
+            }
+            return Read.good(new PutRiskRules(rules));
+        }
+
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Optional<RiskRules> before = state.risks.rules.find(rules.tenant());

@@ -2,7 +2,6 @@ package io.windlass.features.payment;
 
 import io.windlass.features.wallet.AmountType;
 import io.windlass.features.wallet.Denomination;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
@@ -30,8 +29,8 @@ record RiskRules(
         @Property(
                         value = "A risk service that must approve each payment.",
                         example = "https://risk.example/check",
-                        max = PaymentOrder.URL_CHARS_MAX,
-                        pattern = PaymentOrder.URL_PATTERN)
+                        max = PaymentSettings.URL_CHARS_MAX,
+                        pattern = PaymentSettings.URL_PATTERN)
                 Optional<String> serviceUrl)
         implements RecordDocument {
     static final RecordTable<Integer, RiskRules> ROWS =
@@ -51,20 +50,5 @@ record RiskRules(
 
     static RiskRules none(int tenant) {
         return new RiskRules(tenant, List.of(), List.of(), Optional.empty(), Optional.empty());
-    }
-
-    /** Checks the limits: one with a misspelt currency would let every payment pass. */
-    Read<RiskCommand.PutRiskRules> command(Request request) {
-        for (int i = 0; i < amountLimits.size(); i++) {
-            AmountLimit limit = amountLimits.get(i);
-            String field = "amount_limits/" + i;
-            Read<Long> units =
-                    Denomination.of(request, field + "/currency", limit.currency)
-                            .then(money -> money.units(field + "/amount", limit.amount));
-            if (units instanceof Read.Bad<Long> bad) {
-                return new Read.Bad<>(bad.why());
-            }
-        }
-        return Read.good(new RiskCommand.PutRiskRules(this));
     }
 }

@@ -8,10 +8,9 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
 /** The wallet tells whether it has made a transfer. */
-@Message(value = SettleTransfer.NUMBER, format = 2)
+@Message(value = Ledger.SETTLE_TRANSFER, format = 2)
 record SettleTransfer(Arrival arrival, TransferOutcome outcome)
         implements PaymentCommand, ChannelCommand<Payments> {
-    static final int NUMBER = 0x070A;
 
     @Override
     public Outcome<Payments> decideNext(Payments state, Moment moment) {

@@ -34,13 +34,13 @@ record StripeAnswer(boolean isDone, boolean isAbsent, boolean isRefused, String 
                                 .object("error")
                                 .text("type")
                                 .equals(Optional.of("invalid_request_error"));
-        return new StripeAnswer(false, false, isRefused, StripeApi.reason(result));
+        return new StripeAnswer(false, false, isRefused, reasonOf(result));
     }
 
     /** Looks in a list for the object whose metadata has {@code id} under {@code name}. */
     static StripeAnswer ofList(CallResult result, String name, String id) {
         if (!result.isSuccess()) {
-            return unknown(StripeApi.reason(result));
+            return unknown(reasonOf(result));
         }
         for (JsonMembers object : result.members().objects("data")) {
             if (object.object("metadata").text(name).equals(Optional.of(id))
@@ -68,5 +68,14 @@ record StripeAnswer(boolean isDone, boolean isAbsent, boolean isRefused, String 
 
     private static StripeAnswer unknown(String result) {
         return new StripeAnswer(false, false, false, result);
+    }
+
+    /**
+     * The reason of a failed request. Stripe's message is left out: it may quote the secret key.
+     */
+    static String reasonOf(CallResult result) {
+        JsonMembers error = result.members().object("error");
+        String code = error.text("code").or(() -> error.text("type")).map(": "::concat).orElse("");
+        return Payment.Attempt.shortened(result.words() + code);
     }
 }

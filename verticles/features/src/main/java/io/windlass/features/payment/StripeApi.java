@@ -2,9 +2,7 @@ package io.windlass.features.payment;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
-import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
-import io.windlass.kernel.effect.JsonMembers;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -25,15 +23,6 @@ record StripeApi(PaymentSettings.Stripe settings) {
     static String hash(int tenant, String id) {
         Id128 hash = Hashes.ofTenantText(tenant, id);
         return HexFormat.of().toHexDigits(hash.high()) + HexFormat.of().toHexDigits(hash.low());
-    }
-
-    /**
-     * The reason of a failed request. Stripe's message is left out: it may quote the secret key.
-     */
-    static String reason(CallResult result) {
-        JsonMembers error = result.members().object("error");
-        String code = error.text("code").or(() -> error.text("type")).map(": "::concat).orElse("");
-        return Payment.Attempt.shortened(result.words() + code);
     }
 
     HttpCall get(String path) {

@@ -39,7 +39,7 @@ record StripeSessionCalls(Payments committed, StripeApi api, long nowNanos) {
                                 result.isRefusal() && result.status() != IN_USE,
                                 StripeNews.of(
                                         result.isSuccess() ? result.members() : JsonMembers.NONE),
-                                result.isSuccess() ? "" : StripeApi.reason(result)));
+                                result.isSuccess() ? "" : StripeAnswer.reasonOf(result)));
     }
 
     private HttpCall call(StripeSession session) {
