@@ -1,5 +1,6 @@
 package io.windlass.edge.alerting;
 
+import io.vertx.core.json.Json;
 import io.windlass.edge.promql.Numbers;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -94,7 +95,7 @@ final class TemplateFormat {
         }
         return switch (verb) {
             case 's', 'v' -> text;
-            case 'q' -> Json.write(text);
+            case 'q' -> Json.encode(text);
             default -> wrongVerb(verb, "string", text);
         };
     }

@@ -72,7 +72,7 @@ record ApiDoor(Shared shared, Endpoint.Scope scope, int bodyBytes, Call call) im
         // curl labels every body as a form; only the paths of Prometheus take one.
         boolean isForm =
                 request.path().startsWith("/api/v1/")
-                        && !(call instanceof RemoteWrite)
+                        && !(call instanceof WriteApi)
                         && type != null
                         && type.toLowerCase(Locale.ROOT).startsWith(FORM);
         String form = isForm ? new String(bytes, StandardCharsets.UTF_8) : "";

@@ -110,7 +110,7 @@ final class MetricsDoors {
                 path("POST /api/v1/write", "Takes samples: remote_write 1.0, compressed by snappy")
                         .takes("application/x-protobuf")
                         .answers(DONE, ""),
-                new ApiDoor(shared, Scope.WRITE, RemoteWrite.BODY_BYTES, write));
+                new ApiDoor(shared, Scope.WRITE, WriteApi.BODY_BYTES, new WriteApi(write)));
         DescribedPath delete =
                 path("POST /api/v1/admin/tsdb/delete_series", "Deletes samples of series")
                         .needs(MATCH)

@@ -1,6 +1,5 @@
 package io.windlass.edge.prometheus;
 
-import io.windlass.edge.onward.Snappy;
 import io.windlass.edge.samples.SampleBatch;
 import io.windlass.edge.samples.SampleBatch.Outcome;
 import io.windlass.edge.samples.SampleStore;
@@ -10,10 +9,8 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Takes samples of Prometheus and its agents: remote_write 1.0, compressed with snappy. */
-final class RemoteWrite implements ApiDoor.Call {
-    /** The largest body that is taken. */
-    static final int BODY_BYTES = 8 << 20;
+/** Stores and counts the samples of remote_write 1.0 requests. */
+final class RemoteWrite {
 
     private final SampleStores stores;
     private final MetricMetadata metadata;
@@ -31,17 +28,6 @@ final class RemoteWrite implements ApiDoor.Call {
 
     long refused() {
         return refused.sum();
-    }
-
-    /**
-     * Stores the valid samples. Answers 400 if others are refused, so that the sender does not
-     * retry them.
-     */
-    @Override
-    public ApiAnswer answer(Asked asked) throws IOException {
-        return store(asked.tenant(), Snappy.decompress(asked.body()))
-                .map(refusal -> ApiAnswer.text(ApiAnswer.BAD_REQUEST, refusal))
-                .orElse(ApiAnswer.DONE);
     }
 
     /** Stores an uncompressed request; returns the reason if some samples were refused. */

@@ -96,7 +96,7 @@ class RemoteWriteTest {
     }
 
     private ApiAnswer sendBody(byte[] body) throws IOException {
-        return write.answer(new Asked(0, List.of(), new Parameters("", ""), body));
+        return new WriteApi(write).answer(new Asked(0, List.of(), new Parameters("", ""), body));
     }
 
     private List<Series> kept() throws IOException {
