@@ -46,7 +46,7 @@ record MetricsPlan(
                 url.isEmpty() ? Optional.empty() : Optional.of(new Forward(url, token)),
                 Optional.of(settings.text(Setting.METRICS_QUEUE_TOPIC))
                         .filter(name -> !name.isEmpty()),
-                Engines.topic(settings, Setting.METRICS_KAFKA_TOPIC));
+                EnginesPlan.topic(settings, Setting.METRICS_KAFKA_TOPIC));
     }
 
     /** The topics that the node {@code node} reads. */

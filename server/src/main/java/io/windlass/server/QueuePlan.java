@@ -32,7 +32,7 @@ record QueuePlan(
         if (!backend.equals("kafka")) {
             throw new SettingsException("queue.backend is embedded or kafka, not " + backend);
         }
-        Optional<KafkaSettings> kafka = Engines.kafka(settings);
+        Optional<KafkaSettings> kafka = EnginesPlan.kafka(settings);
         if (kafka.isEmpty()) {
             throw new SettingsException("queue.backend=kafka needs brokers: set kafka.servers");
         }

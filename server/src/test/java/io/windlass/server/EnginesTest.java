@@ -16,15 +16,17 @@ class EnginesTest {
         for (String servers : List.of("kafka:9092", "a:1,b:2", "a:1, b:2", "[::1]:9092")) {
             assertEquals(
                     servers,
-                    Engines.kafka(set("kafka.servers=" + servers)).orElseThrow().servers());
+                    EnginesPlan.kafka(set("kafka.servers=" + servers)).orElseThrow().servers());
         }
-        assertTrue(Engines.redis(set("redis.server=rediss://:word@cache/2")).isPresent());
+        assertTrue(EnginesPlan.redis(set("redis.server=rediss://:word@cache/2")).isPresent());
     }
 
     @Test
     void anAddressThatCanNeverWorkIsRefused() {
-        assertThrows(SettingsException.class, () -> Engines.kafka(set("kafka.servers=no-port")));
-        assertThrows(SettingsException.class, () -> Engines.redis(set("redis.server=cache:6379")));
+        assertThrows(
+                SettingsException.class, () -> EnginesPlan.kafka(set("kafka.servers=no-port")));
+        assertThrows(
+                SettingsException.class, () -> EnginesPlan.redis(set("redis.server=cache:6379")));
     }
 
     @Test
@@ -38,8 +40,8 @@ class EnginesTest {
     @Test
     void aTopicNeedsBrokers() {
         Settings settings = set("wallet.topic=money");
-        assertThrows(SettingsException.class, () -> Engines.ledger(settings));
-        assertTrue(Engines.ledger(set("kafka.servers=a:1")).isEmpty());
+        assertThrows(SettingsException.class, () -> EnginesPlan.ledger(settings));
+        assertTrue(EnginesPlan.ledger(set("kafka.servers=a:1")).isEmpty());
     }
 
     private static Settings set(String setting) {
