@@ -22,6 +22,7 @@
     <module>verticles/features</module>
     <module>verticles/client</module>
     <module>verticles/edge</module>
+    <module>verticles/metrics</module>
     <module>server</module>
     <module>perf</module>
   </modules>
@@ -156,6 +157,11 @@
       <dependency>
         <groupId>io.windlass</groupId>
         <artifactId>windlass-edge</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.windlass</groupId>
+        <artifactId>windlass-metrics</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -24,6 +24,10 @@
       <artifactId>windlass-edge</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-metrics</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>

@@ -1,7 +1,6 @@
 package io.windlass.server;
 
 import io.windlass.edge.kafkawire.RecordUnpacker;
-import io.windlass.features.alerts.AlertsFeature;
 import io.windlass.features.friends.FriendsFeature;
 import io.windlass.features.hotel.HotelFeature;
 import io.windlass.features.leaderboard.LeaderboardFeature;
@@ -13,6 +12,7 @@ import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.SortedSets;
+import io.windlass.metrics.alertstore.AlertsFeature;
 import java.util.List;
 
 /** The systems of this server. A new one is a folder in {@code features} and a line here. */

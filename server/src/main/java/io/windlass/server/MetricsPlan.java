@@ -1,12 +1,12 @@
 package io.windlass.server;
 
 import io.vertx.core.Vertx;
-import io.windlass.edge.kafka.KafkaSamples;
 import io.windlass.edge.kafka.KafkaSettings;
-import io.windlass.edge.onward.Forward;
-import io.windlass.edge.prometheus.QueueSamples;
-import io.windlass.edge.samples.SampleTopic;
 import io.windlass.kernel.effect.Outside;
+import io.windlass.metrics.ingest.KafkaSamples;
+import io.windlass.metrics.ingest.QueueSamples;
+import io.windlass.metrics.remote.RemoteWriteTarget;
+import io.windlass.metrics.tsdb.SampleTopic;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  */
 record MetricsPlan(
         int series,
-        Optional<Forward> forward,
+        Optional<RemoteWriteTarget> forward,
         Optional<String> queueTopic,
         Optional<KafkaSettings> kafkaTopic) {
     private static final int SERIES_MAX = 10_000_000;
@@ -43,7 +43,7 @@ record MetricsPlan(
         String token = settings.text(Setting.METRICS_FORWARD_TOKEN);
         return new MetricsPlan(
                 settings.number(Setting.METRICS_SERIES, 1, SERIES_MAX),
-                url.isEmpty() ? Optional.empty() : Optional.of(new Forward(url, token)),
+                url.isEmpty() ? Optional.empty() : Optional.of(new RemoteWriteTarget(url, token)),
                 Optional.of(settings.text(Setting.METRICS_QUEUE_TOPIC))
                         .filter(name -> !name.isEmpty()),
                 EnginesPlan.topic(settings, Setting.METRICS_KAFKA_TOPIC));

@@ -4,13 +4,13 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.edge.door.SharedHttp;
-import io.windlass.edge.onward.Neighbours;
-import io.windlass.edge.onward.Onward;
-import io.windlass.edge.prometheus.Metrics;
-import io.windlass.edge.prometheus.NodeAlerts;
-import io.windlass.edge.samples.SampleTopic;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.metrics.Metrics;
+import io.windlass.metrics.NodeAlerts;
+import io.windlass.metrics.remote.ClusterPeers;
+import io.windlass.metrics.remote.RemoteOutputs;
+import io.windlass.metrics.tsdb.SampleTopic;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -43,14 +43,14 @@ final class NodeMetrics {
             NodePartitions partitions) {
         this.plan = plan;
         this.registry = registry;
-        Neighbours nodes =
+        ClusterPeers nodes =
                 plan.peers().neighbours(links, () -> partitions.leader(GroupKind.METRICS));
         this.metrics =
                 new Metrics(
                         vertx,
                         root.resolve(DIRECTORY),
                         plan.metrics().series(),
-                        new Onward.Goals(nodes, plan.metrics().forward()));
+                        new RemoteOutputs.Goals(nodes, plan.metrics().forward()));
         this.alerts = new NodeAlerts(vertx, metrics, outside, plan.ways());
         this.topics = plan.metrics().topics(vertx, outside, nodes.node());
         metrics.register(registry);

@@ -1,6 +1,5 @@
 package io.windlass.server;
 
-import io.windlass.edge.alerting.Ways;
 import io.windlass.edge.hosting.PartitionSettings;
 import io.windlass.edge.http.HttpSettings;
 import io.windlass.edge.kafka.KafkaSettings;
@@ -12,6 +11,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.raft.RaftSettings;
+import io.windlass.metrics.alerting.NotifierSettings;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import java.io.IOException;
@@ -54,7 +54,7 @@ record NodePlan(
         FriendsPlan friends,
         MetricsPlan metrics,
         PaymentPlan payments,
-        Ways ways) {
+        NotifierSettings ways) {
     private static final int SEGMENT_BYTES_MIN = 1 << 20;
     private static final int INBOX_COMMANDS_MAX = 1 << 20;
     private static final int SNAPSHOT_INTERVAL = 10_000;

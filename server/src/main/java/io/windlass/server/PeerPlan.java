@@ -6,8 +6,8 @@ import io.windlass.edge.cluster.PeerTls;
 import io.windlass.edge.hazelcast.DirectorySettings;
 import io.windlass.edge.listener.Address;
 import io.windlass.edge.listener.TlsFiles;
-import io.windlass.edge.onward.Neighbours;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.metrics.remote.ClusterPeers;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
@@ -80,9 +80,9 @@ record PeerPlan(
      *
      * @param leader the node that leads the metrics, as far as is known
      */
-    Neighbours neighbours(IntFunction<ReplicaLink> links, Supplier<Optional<String>> leader) {
+    ClusterPeers neighbours(IntFunction<ReplicaLink> links, Supplier<Optional<String>> leader) {
         List<String> others = names().stream().filter(name -> !name.equals(node)).toList();
-        return new Neighbours(node, others, links, leader);
+        return new ClusterPeers(node, others, links, leader);
     }
 
     /**

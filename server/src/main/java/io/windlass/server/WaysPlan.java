@@ -1,6 +1,6 @@
 package io.windlass.server;
 
-import io.windlass.edge.alerting.Ways;
+import io.windlass.metrics.alerting.NotifierSettings;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
@@ -13,12 +13,12 @@ final class WaysPlan {
 
     private WaysPlan() {}
 
-    static Ways of(Settings settings) {
+    static NotifierSettings of(Settings settings) {
         String phone = settings.text(Setting.PHONE_URL);
         if (!phone.isEmpty() && !URL.matcher(phone).matches()) {
             throw new SettingsException("phone.url is " + phone + ": it needs http or https");
         }
-        return new Ways(
+        return new NotifierSettings(
                 settings.text(Setting.SMTP_HOST),
                 settings.number(Setting.SMTP_PORT, 1, PORT_MAX),
                 settings.text(Setting.SMTP_FROM),

@@ -1,8 +1,8 @@
 package io.windlass.perf.bench;
 
-import io.windlass.edge.onward.Snappy;
-import io.windlass.edge.promql.Labels;
-import io.windlass.edge.samples.SampleBatch;
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.remote.Snappy;
+import io.windlass.metrics.tsdb.SampleBatch;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;

@@ -3,11 +3,11 @@ package io.windlass.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.base.client.Await;
-import io.windlass.edge.onward.Snappy;
-import io.windlass.edge.promql.Labels;
-import io.windlass.edge.samples.SampleBatch;
-import io.windlass.edge.samples.SampleStore;
-import io.windlass.edge.samples.WriteRequest;
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.remote.Snappy;
+import io.windlass.metrics.tsdb.SampleBatch;
+import io.windlass.metrics.tsdb.SampleStore;
+import io.windlass.metrics.tsdb.WriteRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -18,9 +18,9 @@ final class Libraries {
         return List.of(
                 library("MicroRaft", List.of("io.microraft"), "kernel.raft"),
                 library("Chronicle", List.of("net.openhft"), "edge.disk", "perf"),
-                library("Vert.x", List.of("io.vertx"), "edge", "server", "perf"),
-                library("Netty", List.of("io.netty"), "edge", "server", "perf"),
-                library("Jackson", List.of("com.fasterxml.jackson"), "edge", "server"),
+                library("Vert.x", List.of("io.vertx"), "edge", "metrics", "server", "perf"),
+                library("Netty", List.of("io.netty"), "edge", "metrics", "server", "perf"),
+                library("Jackson", List.of("com.fasterxml.jackson"), "edge", "metrics", "server"),
                 library("Commonmark", List.of("org.commonmark"), "server.manual"),
                 library(
                         "Hazelcast",
@@ -30,9 +30,10 @@ final class Libraries {
                         "Kafka",
                         List.of("org.apache.kafka", "io.vertx.kafka"),
                         "edge.kafka",
-                        "edge.kafkawire"),
-                library("Aircompressor", List.of("io.airlift"), "edge.onward"),
-                library("RE2/J", List.of("com.google.re2j"), "edge.promql"),
+                        "edge.kafkawire",
+                        "metrics.ingest"),
+                library("Aircompressor", List.of("io.airlift"), "metrics.remote"),
+                library("RE2/J", List.of("com.google.re2j"), "metrics.promql"),
                 library("Redis", List.of("io.vertx.redis"), "edge.redis"));
     }
 

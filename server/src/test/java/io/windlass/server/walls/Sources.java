@@ -16,6 +16,7 @@ final class Sources {
                     "verticles/features",
                     "verticles/client",
                     "verticles/edge",
+                    "verticles/metrics",
                     "server",
                     "perf");
 

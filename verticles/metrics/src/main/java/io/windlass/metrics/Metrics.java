@@ -1,0 +1,162 @@
+package io.windlass.metrics;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.windlass.edge.access.Callers;
+import io.windlass.edge.door.DescribedDoor;
+import io.windlass.edge.listener.BodyRoom;
+import io.windlass.edge.request.Gate;
+import io.windlass.metrics.api.ApiForwarder;
+import io.windlass.metrics.api.ApiHandler;
+import io.windlass.metrics.api.MetricsHandlers;
+import io.windlass.metrics.api.QueryApi;
+import io.windlass.metrics.api.ScrapeApi;
+import io.windlass.metrics.api.StoreApi;
+import io.windlass.metrics.api.Workers;
+import io.windlass.metrics.ingest.MetricMetadata;
+import io.windlass.metrics.ingest.RemoteWrite;
+import io.windlass.metrics.ingest.TopicReader;
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.remote.ClusterPeers;
+import io.windlass.metrics.remote.RemoteOutputs;
+import io.windlass.metrics.scrape.Scrape;
+import io.windlass.metrics.scrape.ScrapeClient;
+import io.windlass.metrics.scrape.Scraper;
+import io.windlass.metrics.scrape.Scrapes;
+import io.windlass.metrics.scrape.Target;
+import io.windlass.metrics.tsdb.SampleStores;
+import io.windlass.metrics.tsdb.SampleTopic;
+import io.windlass.metrics.tsdb.StoreRun;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Assembles the sample store of a node with its inputs, queries and forwarding. */
+public final class Metrics {
+    private static final Logger LOG = LoggerFactory.getLogger(Metrics.class);
+    private static final long DISCOVER_MILLIS = 30_000;
+    private static final long OWN_INTERVAL_MILLIS = 15_000;
+
+    private final Vertx vertx;
+    private final SampleStores stores;
+    private final MetricMetadata metadata = new MetricMetadata();
+    private final RemoteWrite write;
+    private final Scrapes scrapes;
+    private final LongSupplier clock = System::currentTimeMillis;
+    private final WorkerExecutor writer;
+    private final StoreRun run;
+    private final ClusterPeers nodes;
+    private final ApiForwarder forwarder;
+    private final RemoteOutputs onward;
+    private volatile List<TopicReader> readers = List.of();
+
+    /**
+     * Creates the parts without starting them.
+     *
+     * @param directory made when the first sample comes
+     * @param seriesMax how many series each tenant may have
+     * @param goals where samples go besides
+     */
+    public Metrics(Vertx vertx, Path directory, int seriesMax, RemoteOutputs.Goals goals) {
+        this.vertx = vertx;
+        this.nodes = goals.nodes();
+        this.forwarder = new ApiForwarder(vertx, nodes);
+        this.stores = new SampleStores(directory, seriesMax, clock);
+        this.write = new RemoteWrite(stores, metadata);
+        this.writer = vertx.createSharedWorkerExecutor("samples", 2);
+        this.run = new StoreRun(vertx, stores);
+        this.onward = new RemoteOutputs(vertx, goals, stores, clock);
+        Context context = vertx.getOrCreateContext();
+        Scraper.Surroundings around =
+                new Scraper.Surroundings(vertx, context, writer, stores, metadata, clock);
+        this.scrapes = new Scrapes(around, new ScrapeClient(vertx, context));
+    }
+
+    ClusterPeers nodes() {
+        return nodes;
+    }
+
+    ApiForwarder forwarder() {
+        return forwarder;
+    }
+
+    Scrapes scrapes() {
+        return scrapes;
+    }
+
+    SampleStores stores() {
+        return stores;
+    }
+
+    /** Registers the meters of the store. */
+    public void register(MeterRegistry registry) {
+        new SampleMeters(registry, stores).register(write, onward.forwarding());
+    }
+
+    /** The HTTP endpoints of metrics. */
+    public List<DescribedDoor> doors(
+            Callers callers, BodyRoom bodies, NodeAlerts alerts, String version) {
+        Gate gate = new Gate(callers);
+        return new MetricsHandlers(
+                        new ApiHandler.Shared(gate, bodies, new Workers(vertx, "samples-queries")),
+                        new ApiHandler.Shared(gate, bodies, new Workers(vertx, "samples-requests")),
+                        new MetricsHandlers.Parts(
+                                write,
+                                new QueryApi(stores, metadata, clock),
+                                new ScrapeApi(scrapes, alerts.scrapeNotes(), nodes),
+                                new StoreApi(stores),
+                                forwarder,
+                                version))
+                .all();
+    }
+
+    /**
+     * Begins to send samples to the other nodes, and to scrape this one.
+     *
+     * @param instance the name of this node among its own samples
+     * @param own the node's meters in the text format of Prometheus
+     * @param topics the topics to read samples from
+     */
+    public Future<Void> start(String instance, Supplier<String> own, List<SampleTopic> topics) {
+        readers =
+                topics.stream().map(topic -> new TopicReader(vertx, topic, write, stores)).toList();
+        Labels labels = Labels.of("job", "windlass", "instance", instance);
+        Target target = new Target(0, "", labels, OWN_INTERVAL_MILLIS);
+        run.start();
+        vertx.setPeriodic(
+                DISCOVER_MILLIS,
+                timer ->
+                        writer.executeBlocking(
+                                () -> {
+                                    scrapes.discover();
+                                    return null;
+                                }));
+        return onward.start()
+                .onFailure(problem -> LOG.error("other nodes get no samples: {}", "" + problem))
+                .onComplete(done -> readers.forEach(TopicReader::run))
+                .onComplete(
+                        done ->
+                                scrapes.always(
+                                        target,
+                                        () ->
+                                                writer.executeBlocking(
+                                                        () ->
+                                                                new Scrape.Page(
+                                                                        own.get(), "text/plain"),
+                                                        false)));
+    }
+
+    /** Flushes and closes the files. */
+    public Future<Void> stop() {
+        return Future.join(readers.stream().map(TopicReader::stop).toList())
+                .transform(done -> onward.stop())
+                .transform(done -> run.stop())
+                .transform(done -> writer.close());
+    }
+}

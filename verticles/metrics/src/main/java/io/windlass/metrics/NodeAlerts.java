@@ -1,0 +1,94 @@
+package io.windlass.metrics;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.windlass.edge.access.Callers;
+import io.windlass.edge.door.DescribedDoor;
+import io.windlass.edge.listener.BodyRoom;
+import io.windlass.edge.request.Gate;
+import io.windlass.kernel.effect.Outside;
+import io.windlass.kernel.effect.RoundCall;
+import io.windlass.metrics.alerting.AlertRounds;
+import io.windlass.metrics.alerting.NotifierSettings;
+import io.windlass.metrics.alerting.SampleSink;
+import io.windlass.metrics.alerting.Samples;
+import io.windlass.metrics.alerting.ScrapeNotes;
+import io.windlass.metrics.api.AlertHandlers;
+import io.windlass.metrics.api.ApiForwarder;
+import io.windlass.metrics.api.ApiHandler;
+import io.windlass.metrics.api.Workers;
+import io.windlass.metrics.promql.SampleSource;
+import io.windlass.metrics.scrape.LeaderScrapes;
+import java.util.List;
+import java.util.Map;
+
+/** Connects the rule evaluation and the notifications of a node to its samples. */
+public final class NodeAlerts implements Samples {
+    private final Vertx vertx;
+    private final RuleSamples samples;
+    private final Outside outside;
+    private final ApiForwarder forwarder;
+    private final AlertRounds rounds;
+    private final LeaderScrapes led;
+
+    /**
+     * Alerts over the samples of a node.
+     *
+     * @param outside to other programs and to the systems of the node
+     */
+    public NodeAlerts(Vertx vertx, Metrics metrics, Outside outside, NotifierSettings ways) {
+        this.vertx = vertx;
+        this.samples = new RuleSamples(metrics.stores());
+        this.forwarder = metrics.forwarder();
+        this.outside = outside;
+        this.rounds = new AlertRounds(vertx, outside, this, ways);
+        this.led = new LeaderScrapes(vertx, metrics.scrapes(), metrics.nodes(), scrapeNotes());
+    }
+
+    /** Returns an {@link Outside} that also runs alert rounds. */
+    public Outside outside() {
+        return (call, onResult) -> {
+            if (call instanceof RoundCall round) {
+                rounds.run(round, onResult);
+            } else {
+                outside.send(call, onResult);
+            }
+        };
+    }
+
+    /** The jobs that scrape targets, which are noted beside the rules. */
+    ScrapeNotes scrapeNotes() {
+        return new ScrapeNotes(rounds);
+    }
+
+    @Override
+    public void scrape(int tenant, Map<String, String> jobs) {
+        led.told(tenant, jobs);
+    }
+
+    /** Stops evaluating rules. */
+    public Future<Void> stop() {
+        return led.stop().transform(done -> rounds.stop());
+    }
+
+    /** The addresses at which alerts are served. */
+    public List<DescribedDoor> doors(Callers callers, BodyRoom bodies, String version) {
+        Workers workers = new Workers(vertx, "alerts-requests");
+        return new AlertHandlers(
+                        new ApiHandler.Shared(new Gate(callers), bodies, workers),
+                        rounds,
+                        forwarder,
+                        version)
+                .all();
+    }
+
+    @Override
+    public SampleSource of(int tenant) {
+        return samples.of(tenant);
+    }
+
+    @Override
+    public SampleSink sink(int tenant) {
+        return samples.sink(tenant);
+    }
+}

@@ -1,0 +1,51 @@
+package io.windlass.metrics;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.windlass.metrics.ingest.RemoteWrite;
+import io.windlass.metrics.remote.SampleForwarding;
+import io.windlass.metrics.tsdb.SampleStore;
+import io.windlass.metrics.tsdb.SampleStores;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/** The meters of the store of samples. */
+final class SampleMeters {
+    private final MeterRegistry registry;
+    private final SampleStores stores;
+
+    SampleMeters(MeterRegistry registry, SampleStores stores) {
+        this.registry = registry;
+        this.stores = stores;
+    }
+
+    void register(RemoteWrite write, Optional<SampleForwarding> forwarding) {
+        gauge("series", "Series of all tenants", one -> one.cardinality().series());
+        gauge("head", "Samples in memory", SampleStore::samplesInMemory);
+        gauge("bytes", "Bytes of the files of samples", SampleStore::bytes);
+        gauge("damaged.blocks", "Files of samples that are damaged", SampleStore::damagedBlocks);
+        FunctionCounter.builder("windlass.samples.written", write, RemoteWrite::stored)
+                .description("Samples stored from remote_write and topics")
+                .register(registry);
+        FunctionCounter.builder("windlass.samples.refused", write, RemoteWrite::refused)
+                .description("Samples refused from remote_write and topics")
+                .register(registry);
+        forwarding.ifPresent(this::register);
+    }
+
+    private void register(SampleForwarding forwarding) {
+        FunctionCounter.builder("windlass.samples.forwarded", forwarding, SampleForwarding::sent)
+                .description("Samples that the store of metrics.forward.url has taken")
+                .register(registry);
+        FunctionCounter.builder("windlass.samples.unforwarded", forwarding, SampleForwarding::left)
+                .description("Samples that metrics.forward.url refused, or that waited too long")
+                .register(registry);
+    }
+
+    private void gauge(String name, String description, ToLongFunction<SampleStore> figure) {
+        Gauge.builder("windlass.samples." + name, stores, all -> all.sum(figure))
+                .description(description)
+                .register(registry);
+    }
+}

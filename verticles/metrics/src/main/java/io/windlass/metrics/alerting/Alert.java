@@ -1,0 +1,127 @@
+package io.windlass.metrics.alerting;
+
+import io.windlass.metrics.promql.Labels;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * An alert with its state: pending, firing or resolved.
+ *
+ * @param rule the key of its group and the name of its rule; empty if another program has sent it
+ * @param value the sample that it comes from, as it was when the state last changed
+ * @param activeAt when it began, in milliseconds as all times
+ * @param firedAt when it fired, 0 before
+ * @param missingSince when its samples ended although it fires on, 0 if they have not
+ * @param endsAt when it ended, or for one of another program will have ended; 0 if that is open
+ * @param isAnnounced whether webhooks have been told that it fires, and not yet that it has ended
+ */
+record Alert(
+        String rule,
+        Map<String, String> labels,
+        Map<String, String> annotations,
+        String value,
+        State state,
+        long activeAt,
+        long firedAt,
+        long missingSince,
+        long endsAt,
+        boolean isAnnounced) {
+
+    /** States, in the words of Prometheus. */
+    enum State {
+        PENDING,
+        FIRING,
+        RESOLVED;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private static final int CHARS_MAX = 16_000;
+    private static final int FINGERPRINT_CHARS = 16;
+
+    static final String TOO_LONG =
+            "the labels and annotations of an alert may have " + CHARS_MAX + " characters";
+
+    boolean isTooLong() {
+        return Json.write(this).length() > CHARS_MAX;
+    }
+
+    /** Names the alert among those of all rules. */
+    String key() {
+        return fingerprint(rule + "\n" + set());
+    }
+
+    /** Names the alert by its labels, for clients. */
+    String fingerprint() {
+        return fingerprint(set().toString());
+    }
+
+    static String fingerprint(String text) {
+        try {
+            byte[] hash =
+                    MessageDigest.getInstance("SHA-256")
+                            .digest(text.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(hash).substring(0, FINGERPRINT_CHARS);
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    Labels set() {
+        return Labels.of(labels);
+    }
+
+    boolean firing() {
+        return state == State.FIRING;
+    }
+
+    Alert with(State newState, long fired, long missing, long ends) {
+        return new Alert(
+                rule,
+                labels,
+                annotations,
+                value,
+                newState,
+                activeAt,
+                fired,
+                missing,
+                ends,
+                isAnnounced);
+    }
+
+    /** A copy with the value and annotations of the newest evaluation. */
+    Alert seen(String newValue, Map<String, String> newAnnotations) {
+        return new Alert(
+                rule,
+                labels,
+                newAnnotations,
+                newValue,
+                state,
+                activeAt,
+                firedAt,
+                0,
+                endsAt,
+                isAnnounced);
+    }
+
+    /** A copy with {@code isAnnounced} set to {@code isNext}. */
+    Alert announced(boolean isNext) {
+        return new Alert(
+                rule,
+                labels,
+                annotations,
+                value,
+                state,
+                activeAt,
+                firedAt,
+                missingSince,
+                endsAt,
+                isNext);
+    }
+}

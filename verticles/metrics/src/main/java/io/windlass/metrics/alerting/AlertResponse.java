@@ -1,0 +1,22 @@
+package io.windlass.metrics.alerting;
+
+/**
+ * The answer to a client.
+ *
+ * @param json empty for none
+ */
+public record AlertResponse(int status, String json) {
+
+    /** A text as JSON. */
+    public static String quoted(String text) {
+        return Json.write(text);
+    }
+
+    static AlertResponse ok(Object body) {
+        return new AlertResponse(200, Json.write(body));
+    }
+
+    static AlertResponse success(Object data) {
+        return ok(java.util.Map.of("status", "success", "data", data));
+    }
+}

@@ -1,0 +1,253 @@
+package io.windlass.metrics.alerting;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.windlass.kernel.effect.CallResult;
+import io.windlass.kernel.effect.JsonMembers;
+import io.windlass.kernel.effect.Outside;
+import io.windlass.kernel.effect.RoundCall;
+import io.windlass.metrics.alerting.Alert.State;
+import io.windlass.metrics.promql.QueryException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the rounds of the leader: evaluates rules, commits the changes, and sends messages. */
+public final class AlertRounds {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AlertRounds.class);
+    private static final long PAUSE_MILLIS = 1_000;
+    private static final long RULE_NANOS_MAX = 10_000_000_000L;
+
+    private final Vertx vertx;
+    private final WorkerExecutor workers;
+    private final Entries entries;
+    private final Samples samples;
+    private final NotificationSender courier;
+    private final Deliveries deliveries;
+    private final Outside outside;
+    private final Map<Integer, AlertmanagerClient> relays = new ConcurrentHashMap<>();
+    private final Map<Integer, StaleMarkers> markers = new ConcurrentHashMap<>();
+    private final Map<Integer, AlertState> boards = new ConcurrentHashMap<>();
+    private final Map<Integer, Map<String, Health>> health = new ConcurrentHashMap<>();
+    private final Set<Future<Boolean>> running = ConcurrentHashMap.newKeySet();
+    private volatile boolean isStopped;
+
+    /**
+     * The last evaluation of a rule.
+     *
+     * @param error empty if there was none
+     */
+    record Health(long atMillis, double seconds, String error) {}
+
+    /**
+     * Rounds over these samples.
+     *
+     * @param outside to the node itself and to the world
+     */
+    public AlertRounds(Vertx vertx, Outside outside, Samples samples, NotifierSettings ways) {
+        this.vertx = vertx;
+        this.workers = vertx.createSharedWorkerExecutor("alerts", 2, 10 * 60, TimeUnit.SECONDS);
+        this.entries = new Entries(outside, vertx.getOrCreateContext());
+        this.samples = samples;
+        this.outside = outside;
+        this.courier = new NotificationSender(vertx, outside, ways);
+        this.deliveries = new Deliveries(vertx, entries, courier);
+    }
+
+    Entries entries() {
+        return entries;
+    }
+
+    Samples samples() {
+        return samples;
+    }
+
+    Outside outside() {
+        return outside;
+    }
+
+    NotificationSender courier() {
+        return courier;
+    }
+
+    /** The last evaluations of a tenant's rules on this node, by the key of the group and place. */
+    Map<String, Health> health(int tenant) {
+        return health.computeIfAbsent(tenant, first -> new ConcurrentHashMap<>());
+    }
+
+    /** Does a round and answers after a pause, whatever happens; none is begun after a stop. */
+    public void run(RoundCall call, Consumer<CallResult> onResult) {
+        if (isStopped) {
+            return;
+        }
+        work(() -> look(call.tenant()))
+                .onFailure(trouble -> failed(call.tenant(), trouble))
+                .onComplete(
+                        done ->
+                                vertx.setTimer(
+                                        PAUSE_MILLIS,
+                                        timer ->
+                                                onResult.accept(
+                                                        CallResult.of(200, JsonMembers.NONE))));
+    }
+
+    private Future<Boolean> work(Runnable task) {
+        Future<Boolean> done =
+                workers.executeBlocking(
+                        () -> {
+                            task.run();
+                            return true;
+                        },
+                        false);
+        running.add(done);
+        return done.onComplete(end -> running.remove(done));
+    }
+
+    /** Starts no further round, and waits for the running ones and their deliveries. */
+    public Future<Void> stop() {
+        isStopped = true;
+        return Future.join(List.copyOf(running))
+                .transform(end -> deliveries.drain())
+                .transform(end -> workers.close());
+    }
+
+    private void failed(int tenant, Throwable trouble) {
+        boards.remove(tenant);
+        LOG.warn("the alerts of tenant {} could not be evaluated: {}", tenant, trouble.toString());
+    }
+
+    private void look(int tenant) {
+        long now = System.currentTimeMillis();
+        AlertState board = board(tenant);
+        samples.scrape(tenant, board.scrapes);
+        for (RuleGroup group : board.rules.values()) {
+            evaluate(tenant, board, group, now);
+        }
+        markers(tenant).retain(sources(board), now);
+        settle(board, now);
+        new Announcements(board, now).run();
+        new Dispatcher(board, now).run();
+        endEscalations(board, now);
+        if (!board.changes().isEmpty()) {
+            Optional<Long> version =
+                    entries.change(tenant, Optional.of(board.version()), board.changes());
+            if (version.isEmpty()) {
+                boards.remove(tenant);
+                // The next round repeats the evaluations that were lost.
+                health.remove(tenant);
+                return;
+            }
+            board.committed(version.get());
+        }
+        deliveries.send(tenant, board, now, System.currentTimeMillis());
+        relays.computeIfAbsent(tenant, first -> new AlertmanagerClient(outside)).run(board, now);
+    }
+
+    private StaleMarkers markers(int tenant) {
+        return markers.computeIfAbsent(tenant, first -> new StaleMarkers(samples.sink(tenant)));
+    }
+
+    private static Set<String> sources(AlertState board) {
+        return board.rules.values().stream()
+                .flatMap(
+                        group -> group.rules().stream().map(rule -> Evaluation.source(group, rule)))
+                .collect(Collectors.toSet());
+    }
+
+    /** The tenant's board, reloaded if the log has changed. */
+    private AlertState board(int tenant) {
+        AlertState known = boards.get(tenant);
+        if (known != null && entries.isNewest(tenant, known.version())) {
+            return known;
+        }
+        AlertState read = new AlertState(entries.load(tenant));
+        boards.put(tenant, read);
+        return read;
+    }
+
+    private void evaluate(int tenant, AlertState board, RuleGroup group, long now) {
+        long turn = now / group.intervalMillis();
+        Map<String, Health> own = health(tenant);
+        for (int i = 0; i < group.rules().size(); i++) {
+            String key = group.key() + "/" + i;
+            Health last = own.get(key);
+            if (last != null && last.atMillis() / group.intervalMillis() == turn) {
+                continue;
+            }
+            long start = System.nanoTime();
+            String error = "";
+            try {
+                new Evaluation(
+                                samples.of(tenant),
+                                markers(tenant)
+                                        .sink(Evaluation.source(group, group.rules().get(i))),
+                                board,
+                                now,
+                                () -> System.nanoTime() - start > RULE_NANOS_MAX)
+                        .run(group, group.rules().get(i));
+            } catch (QueryException trouble) {
+                error = trouble.getMessage();
+            }
+            own.put(key, new Health(now, (System.nanoTime() - start) / 1e9, error));
+        }
+    }
+
+    /** Resolves alerts whose rule was removed or whose sender stopped; drops old silences. */
+    static void settle(AlertState board, long now) {
+        Set<String> sources = sources(board);
+        for (Alert alert : List.copyOf(board.alerts.values())) {
+            boolean isOwn = !alert.rule().isEmpty();
+            boolean isLeft = isOwn ? !sources.contains(alert.rule()) : alert.endsAt() <= now;
+            if (!isLeft) {
+                continue;
+            }
+            if (alert.state() == State.PENDING
+                    || (alert.state() == State.RESOLVED
+                            && now - alert.endsAt() > Evaluation.KEPT_MILLIS)) {
+                board.forget(alert);
+            } else if (alert.firing()) {
+                long end = isOwn ? now : alert.endsAt();
+                board.note(alert.with(State.RESOLVED, alert.firedAt(), 0, end));
+            }
+        }
+        for (Silence silence : List.copyOf(board.silences.values())) {
+            if (now - silence.end() > TimeUnit.DAYS.toMillis(5)) {
+                board.forgetSilence(silence.id());
+            }
+        }
+    }
+
+    /** Drops the due phone calls that nobody needs any more. */
+    static void endEscalations(AlertState board, long now) {
+        for (Notification message : List.copyOf(board.messages.values())) {
+            if (message.way() == Notification.Way.PHONE
+                    && message.nextAt() <= now
+                    && isAnswered(board, message, now)) {
+                board.forgetMessage(message.id());
+            }
+        }
+    }
+
+    /**
+     * Whether nobody needs to be called any more: all alerts of the group have ended or are
+     * silenced.
+     */
+    private static boolean isAnswered(AlertState board, Notification message, long now) {
+        NotifiedGroup notice = board.notices.get(message.group());
+        Muting muting = new Muting(board, now);
+        return notice == null
+                || notice.firing().stream()
+                        .map(board.alerts::get)
+                        .noneMatch(
+                                alert -> alert != null && alert.firing() && !muting.isMuted(alert));
+    }
+}

@@ -1,0 +1,80 @@
+package io.windlass.metrics.alerting;
+
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.Matcher;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Selects and groups the alerts of a receiver.
+ *
+ * @param match labels with the values that alerts have to have; null for any
+ * @param matchers further conditions, such as {@code severity=~"page|warning"}; null for none
+ * @param groupBy labels by which alerts share a message; {@code ...} for all
+ * @param groupWaitSeconds before the first message of a group
+ * @param groupIntervalSeconds before one about changes of the group
+ * @param repeatHours before the same message again
+ */
+record AlertRoute(
+        Map<String, String> match,
+        List<String> matchers,
+        String receiver,
+        List<String> groupBy,
+        Integer groupWaitSeconds,
+        Integer groupIntervalSeconds,
+        Double repeatHours) {
+
+    private static final int SECONDS_MAX = 86_400;
+    private static final int HOURS_MAX = 24 * 365;
+
+    AlertRoute {
+        groupBy = groupBy == null ? List.of("alertname") : List.copyOf(groupBy);
+        groupWaitSeconds = groupWaitSeconds == null ? 30 : groupWaitSeconds;
+        groupIntervalSeconds = groupIntervalSeconds == null ? 300 : groupIntervalSeconds;
+        repeatHours = repeatHours == null ? 4 : repeatHours;
+    }
+
+    static AlertRoute parse(String text) {
+        AlertRoute route = Json.read(text, AlertRoute.class);
+        if (route.receiver == null || route.receiver.isEmpty()) {
+            throw AlertingException.invalid("receiver must name a receiver");
+        }
+        boolean sound =
+                isBetween(route.groupWaitSeconds, 0, SECONDS_MAX)
+                        && isBetween(route.groupIntervalSeconds, 1, SECONDS_MAX)
+                        && isBetween(route.repeatHours, 0.01, HOURS_MAX);
+        if (!sound) {
+            throw AlertingException.invalid(
+                    "group_wait_seconds must be 0 to 86400, group_interval_seconds 1 to 86400,"
+                            + " repeat_hours 0.01 to 8760");
+        }
+        route.conditions();
+        return route;
+    }
+
+    private static boolean isBetween(double value, double least, double most) {
+        return value >= least && value <= most;
+    }
+
+    List<Matcher> conditions() {
+        return Conditions.of(match, matchers);
+    }
+
+    /** The labels that an alert shares with its group. */
+    Labels group(Alert alert) {
+        Labels labels = alert.set();
+        return groupBy.contains("...") ? labels : labels.keep(groupBy::contains);
+    }
+
+    long waitMillis() {
+        return groupWaitSeconds * 1000L;
+    }
+
+    long intervalMillis() {
+        return groupIntervalSeconds * 1000L;
+    }
+
+    long repeatMillis() {
+        return (long) (repeatHours * 3_600_000);
+    }
+}

@@ -1,0 +1,103 @@
+package io.windlass.metrics.alerting;
+
+import io.windlass.kernel.effect.HttpCall;
+import io.windlass.kernel.effect.HttpCall.Reach;
+import io.windlass.kernel.effect.Outside;
+import io.windlass.metrics.promql.Matcher;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Posts a tenant's alerts to the Alertmanagers of its receivers as Prometheus does: after each
+ * change, and every minute. Alertmanager drops repeats, so none of this state is on the log.
+ */
+final class AlertmanagerClient {
+    private static final Logger LOG = LoggerFactory.getLogger(AlertmanagerClient.class);
+    private static final long RESEND_MILLIS = 60_000;
+    private static final long RETRY_MILLIS = 10_000;
+
+    /** Alertmanager ends an alert that it has not received for this long. */
+    private static final long VALID_MILLIS = 4 * RESEND_MILLIS;
+
+    private static final int ALERTS_PER_POST = 256;
+
+    private final Outside outside;
+    private final Map<String, Posted> posted = new ConcurrentHashMap<>();
+
+    private record Posted(List<String> states, long dueMillis) {}
+
+    AlertmanagerClient(Outside outside) {
+        this.outside = outside;
+    }
+
+    /** Posts the alerts that are due. */
+    void run(AlertState board, long now) {
+        posted.keySet().retainAll(board.receivers.keySet());
+        board.receivers.forEach(
+                (name, receiver) -> {
+                    if (receiver.alertmanager() != null) {
+                        post(name, receiver.alertmanager().url(), routed(board, name, now), now);
+                    }
+                });
+    }
+
+    /** Alerts of other programs stay here: two nodes would keep each other's alive. */
+    private static List<Alert> routed(AlertState board, String receiver, long now) {
+        Muting muting = new Muting(board, now);
+        List<List<Matcher>> routes =
+                board.routes.values().stream()
+                        .filter(route -> route.receiver().equals(receiver))
+                        .map(AlertRoute::conditions)
+                        .toList();
+        return board.alerts.values().stream()
+                .filter(alert -> !alert.rule().isEmpty() && alert.state() != Alert.State.PENDING)
+                .filter(alert -> routes.stream().anyMatch(route -> Conditions.pass(route, alert)))
+                .filter(alert -> !muting.isMuted(alert))
+                .toList();
+    }
+
+    private void post(String receiver, String url, List<Alert> alerts, long now) {
+        List<String> states = alerts.stream().map(alert -> alert.key() + alert.state()).toList();
+        Posted last = posted.get(receiver);
+        if (last != null && last.states().equals(states) && now < last.dueMillis()) {
+            return;
+        }
+        posted.put(receiver, new Posted(states, now + RESEND_MILLIS));
+        for (int from = 0; from < alerts.size(); from += ALERTS_PER_POST) {
+            int to = Math.min(alerts.size(), from + ALERTS_PER_POST);
+            outside.send(
+                    call(url, alerts.subList(from, to), now),
+                    result -> {
+                        if (!result.isSuccess()) {
+                            LOG.warn("Alertmanager of {} fails: {}", receiver, result.words());
+                            posted.put(receiver, new Posted(states, now + RETRY_MILLIS));
+                        }
+                    });
+        }
+    }
+
+    /** The request that posts {@code alerts} to the Alertmanager at {@code url}. */
+    static HttpCall call(String url, List<Alert> alerts, long now) {
+        return new HttpCall(
+                "POST",
+                url.replaceFirst("/*$", "/api/v2/alerts"),
+                Map.of("Content-Type", "application/json"),
+                Json.write(alerts.stream().map(alert -> postable(alert, now)).toList()),
+                Reach.PUBLIC);
+    }
+
+    private static Map<String, Object> postable(Alert alert, long now) {
+        return Map.of(
+                "labels",
+                alert.labels(),
+                "annotations",
+                alert.annotations(),
+                "startsAt",
+                Silence.time(alert.firedAt()),
+                "endsAt",
+                Silence.time(alert.firing() ? now + VALID_MILLIS : alert.endsAt()));
+    }
+}

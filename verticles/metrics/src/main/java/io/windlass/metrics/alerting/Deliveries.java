@@ -1,0 +1,145 @@
+package io.windlass.metrics.alerting;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.windlass.kernel.effect.CallResult;
+import io.windlass.metrics.alerting.Entries.Change;
+import io.windlass.metrics.alerting.Entries.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the messages that are due. Thread-safe.
+ *
+ * <p>Before each attempt it logs the time of the next one, at the version of the board. So a
+ * replaced leader sends nothing, and a new leader waits for the attempt that the old one has begun.
+ * A delivery removes the message from the log. A failure writes nothing, so it cannot bring back a
+ * message that another node has delivered.
+ */
+final class Deliveries {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
+    private static final int SENDING_MAX = 100;
+    private static final long REMOVAL_PAUSE_MILLIS = 250;
+    private static final int REMOVAL_ATTEMPTS_MAX = 2_400;
+    private static final long STOP_SECONDS = 5;
+
+    private final Vertx vertx;
+    private final Entries entries;
+    private final NotificationSender sender;
+
+    /** The attempts whose outcome is not logged yet, by tenant and message id. */
+    private final Map<String, Future<Void>> sending = new ConcurrentHashMap<>();
+
+    Deliveries(Vertx vertx, Entries entries, NotificationSender sender) {
+        this.vertx = vertx;
+        this.entries = entries;
+        this.sender = sender;
+    }
+
+    /**
+     * Starts an attempt for each due message. Blocks until the attempts are logged.
+     *
+     * @param board without uncommitted changes
+     * @param roundAt the start of the round, which decides what is due
+     * @param now the time of the attempts; slow rules make it much later
+     */
+    void send(int tenant, AlertState board, long roundAt, long now) {
+        List<Notification> due =
+                board.messages.values().stream()
+                        .filter(message -> message.nextAt() <= roundAt)
+                        .filter(message -> !sending.containsKey(key(tenant, message)))
+                        .limit(Math.max(0, SENDING_MAX - sending.size()))
+                        .map(message -> message.again(now))
+                        .toList();
+        List<Notification> logged = new ArrayList<>();
+        for (int i = 0; i < due.size(); i += Entries.AT_ONCE) {
+            List<Notification> some = due.subList(i, Math.min(due.size(), i + Entries.AT_ONCE));
+            List<Change> changes =
+                    some.stream()
+                            .map(one -> new Change(Kind.MESSAGE, one.id(), Json.write(one)))
+                            .toList();
+            Optional<Long> version = entries.change(tenant, Optional.of(board.version()), changes);
+            if (version.isEmpty()) {
+                break;
+            }
+            some.forEach(message -> board.messages.put(message.id(), message));
+            board.committed(version.get());
+            logged.addAll(some);
+        }
+        logged.forEach(message -> attempt(tenant, message, now));
+    }
+
+    private static String key(int tenant, Notification message) {
+        return tenant + "/" + message.id();
+    }
+
+    private void attempt(int tenant, Notification message, long now) {
+        Promise<Void> done = Promise.promise();
+        sending.put(key(tenant, message), done.future());
+        Runnable finish =
+                () -> {
+                    sending.remove(key(tenant, message));
+                    done.complete();
+                };
+        try {
+            sender.send(tenant, message, now, result -> sent(tenant, message, result, finish));
+        } catch (RuntimeException unsendable) {
+            sent(tenant, message, CallResult.failed(unsendable.toString()), finish);
+        }
+    }
+
+    private void sent(int tenant, Notification message, CallResult result, Runnable finish) {
+        boolean isOver = result.isSuccess() || result.isRefusal() || message.isGivenUp();
+        if (!result.isSuccess()) {
+            LOG.warn(
+                    "{} to {} of receiver {} {}: {}",
+                    message.way(),
+                    message.to(),
+                    message.receiver(),
+                    isOver ? "is given up" : "is sent again",
+                    result.words());
+        }
+        if (isOver) {
+            remove(tenant, message, 1, finish);
+        } else {
+            finish.run();
+        }
+    }
+
+    /** Removes a message from the log. While the log refuses, only the removal is repeated. */
+    private void remove(int tenant, Notification message, int attempt, Runnable finish) {
+        entries.submit(
+                tenant,
+                new Change(Kind.MESSAGE, message.id(), ""),
+                result -> {
+                    if (result.isSuccess()) {
+                        finish.run();
+                    } else if (attempt < REMOVAL_ATTEMPTS_MAX) {
+                        vertx.setTimer(
+                                REMOVAL_PAUSE_MILLIS,
+                                timer -> remove(tenant, message, attempt + 1, finish));
+                    } else {
+                        LOG.warn(
+                                "the delivery of {} could not be logged and will be repeated: {}",
+                                message.id(),
+                                result.words());
+                        finish.run();
+                    }
+                });
+    }
+
+    /** Waits a few seconds for the attempts in flight, so that a restart does not repeat them. */
+    Future<Void> drain() {
+        return Future.join(List.copyOf(sending.values()))
+                .timeout(STOP_SECONDS, TimeUnit.SECONDS)
+                .transform(end -> Future.succeededFuture());
+    }
+}

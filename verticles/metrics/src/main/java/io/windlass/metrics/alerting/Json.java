@@ -1,0 +1,74 @@
+package io.windlass.metrics.alerting;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Records and trees as JSON and YAML. */
+final class Json {
+
+    static final ObjectMapper MAPPER =
+            JsonMapper.builder()
+                    .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+                    .defaultPropertyInclusion(
+                            JsonInclude.Value.construct(
+                                    JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
+                    .build();
+
+    private Json() {}
+
+    static String write(Object value) {
+        try {
+            return MAPPER.writeValueAsString(value);
+        } catch (JsonProcessingException bug) {
+            throw new IllegalStateException(bug);
+        }
+    }
+
+    /**
+     * A record from its text.
+     *
+     * @throws AlertingException if the text is none
+     */
+    static <T> T read(String text, Class<T> type) {
+        try {
+            T value = MAPPER.readValue(text, type);
+            if (value != null) {
+                return value;
+            }
+        } catch (JsonProcessingException malformed) {
+            throw AlertingException.invalid("the body cannot be read: " + words(malformed));
+        }
+        throw AlertingException.invalid("the body is empty");
+    }
+
+    /** A tree from JSON or YAML, of which JSON is a part. */
+    static JsonNode tree(String text) {
+        JsonNode tree = Yaml.read(text);
+        if (tree.isObject()) {
+            return tree;
+        }
+        throw AlertingException.invalid("the body has to be an object");
+    }
+
+    private static String words(JsonProcessingException malformed) {
+        String message = malformed.getOriginalMessage();
+        return message.lines().findFirst().orElse("");
+    }
+
+    /** The members of an object as texts. */
+    static Map<String, String> texts(JsonNode object) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        object.properties().forEach(one -> texts.put(one.getKey(), one.getValue().asText("")));
+        return texts;
+    }
+}

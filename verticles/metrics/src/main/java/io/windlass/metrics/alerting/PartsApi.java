@@ -1,0 +1,247 @@
+package io.windlass.metrics.alerting;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.kernel.effect.CallResult;
+import io.windlass.metrics.alerting.Entries.Change;
+import io.windlass.metrics.alerting.Entries.Kind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** The endpoints of rules, receivers, routes and inhibitions. */
+public final class PartsApi {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+
+    private static final long TEST_SECONDS = 30;
+
+    private final AlertRounds rounds;
+    private final Entries entries;
+
+    public PartsApi(AlertRounds rounds) {
+        this.rounds = rounds;
+        this.entries = rounds.entries();
+    }
+
+    public AlertResponse putReceiver(AlertRequest query) {
+        return put(query, Kind.RECEIVER, Receiver::parse);
+    }
+
+    public AlertResponse putInhibition(AlertRequest query) {
+        return put(query, Kind.INHIBITION, Inhibition::parse);
+    }
+
+    /** Puts a route; its receiver has to be there, or its alerts would go nowhere. */
+    public AlertResponse putRoute(AlertRequest query) {
+        return put(
+                query,
+                Kind.ROUTE,
+                text -> {
+                    AlertRoute route = AlertRoute.parse(text);
+                    if (!of(query, Kind.RECEIVER).containsKey(route.receiver())) {
+                        throw AlertingException.invalid("there is no receiver " + route.receiver());
+                    }
+                    return route;
+                });
+    }
+
+    private AlertResponse put(AlertRequest query, Kind kind, Function<String, Object> parser) {
+        checkName(query.name());
+        Object part = parser.apply(Json.write(Json.tree(query.body())));
+        String text = Json.write(part);
+        checkSize(text);
+        entries.change(query.tenant(), new Change(kind, query.name(), text));
+        return shown(query.name(), text);
+    }
+
+    private static void checkName(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw AlertingException.invalid(
+                    "the name must have 1 to 64 letters, digits, dots, hyphens or underscores");
+        }
+    }
+
+    private static void checkSize(String text) {
+        if (text.length() > Entries.TEXT_CHARS_MAX) {
+            throw AlertingException.invalid(
+                    "the definition has more than "
+                            + Entries.TEXT_CHARS_MAX
+                            + " characters: split it");
+        }
+    }
+
+    private static AlertResponse shown(String name, String text) {
+        return AlertResponse.ok(withName(name, text));
+    }
+
+    /** A part with its name first. The secret of a webhook is never told. */
+    private static JsonNode withName(String name, String text) {
+        ObjectNode node = Json.MAPPER.createObjectNode().put("name", name);
+        Json.tree(text).properties().forEach(one -> node.set(one.getKey(), one.getValue()));
+        if (node.get("webhook") instanceof ObjectNode webhook) {
+            webhook.remove("secret");
+        }
+        return node;
+    }
+
+    private Map<String, String> of(AlertRequest query, Kind kind) {
+        return entries.load(query.tenant()).of(kind);
+    }
+
+    public AlertResponse receivers(AlertRequest query) {
+        return all(query, Kind.RECEIVER, "receivers");
+    }
+
+    public AlertResponse routes(AlertRequest query) {
+        return all(query, Kind.ROUTE, "routes");
+    }
+
+    public AlertResponse inhibitions(AlertRequest query) {
+        return all(query, Kind.INHIBITION, "inhibitions");
+    }
+
+    private AlertResponse all(AlertRequest query, Kind kind, String member) {
+        List<JsonNode> parts = new ArrayList<>();
+        of(query, kind).forEach((name, text) -> parts.add(withName(name, text)));
+        return AlertResponse.ok(Map.of(member, parts));
+    }
+
+    public AlertResponse removeReceiver(AlertRequest query) {
+        for (String text : of(query, Kind.ROUTE).values()) {
+            if (AlertRoute.parse(text).receiver().equals(query.name())) {
+                throw AlertingException.invalid("a route leads to this receiver: remove it first");
+            }
+        }
+        return remove(query, Kind.RECEIVER);
+    }
+
+    public AlertResponse removeRoute(AlertRequest query) {
+        return remove(query, Kind.ROUTE);
+    }
+
+    public AlertResponse removeInhibition(AlertRequest query) {
+        return remove(query, Kind.INHIBITION);
+    }
+
+    private AlertResponse remove(AlertRequest query, Kind kind) {
+        if (!of(query, kind).containsKey(query.name())) {
+            throw AlertingException.unknown("there is no " + kind.word() + " " + query.name());
+        }
+        entries.change(query.tenant(), new Change(kind, query.name(), ""));
+        return AlertResponse.ok(Map.of("name", query.name(), "removed", true));
+    }
+
+    /** Puts a rule file, whose groups take the place of those that were under its name. */
+    public AlertResponse putRules(AlertRequest query) {
+        checkName(query.name());
+        List<RuleGroup> groups = RuleFile.parse(query.name(), query.body());
+        List<JsonNode> nodes = RuleFile.nodes(Json.tree(query.body()));
+        Map<String, String> texts = new LinkedHashMap<>();
+        for (int i = 0; i < groups.size(); i++) {
+            ((ObjectNode) nodes.get(i)).put("name", groups.get(i).name());
+            texts.put(groups.get(i).key(), Json.write(nodes.get(i)));
+        }
+        submit(query, StoredRules.replace(of(query, Kind.RULES), query.name(), texts));
+        return groups.isEmpty() ? AlertResponse.ok(Map.of("groups", nodes)) : rules(query);
+    }
+
+    private void submit(AlertRequest query, List<List<Change>> commands) {
+        commands.forEach(changes -> entries.change(query.tenant(), Optional.empty(), changes));
+    }
+
+    /** Shows the groups under a name, as they were put. */
+    public AlertResponse rules(AlertRequest query) {
+        List<JsonNode> groups = new ArrayList<>();
+        StoredRules.groups(of(query, Kind.RULES))
+                .forEach(
+                        (key, text) -> {
+                            if (query.name().isEmpty()
+                                    || AlertState.file(key).equals(query.name())) {
+                                groups.add(Json.tree(text));
+                            }
+                        });
+        if (groups.isEmpty() && !query.name().isEmpty()) {
+            throw AlertingException.unknown("there are no rules with this name");
+        }
+        return AlertResponse.ok(Map.of("groups", groups));
+    }
+
+    public AlertResponse removeRules(AlertRequest query) {
+        List<List<Change>> commands =
+                StoredRules.replace(of(query, Kind.RULES), query.name(), Map.of());
+        if (commands.isEmpty()) {
+            throw AlertingException.unknown("there are no rules with this name");
+        }
+        submit(query, commands);
+        return AlertResponse.ok(Map.of("name", query.name(), "removed", true));
+    }
+
+    /** Sends a test message to each address of a receiver, and reports the results. */
+    public AlertResponse testReceiver(AlertRequest query) {
+        String text = of(query, Kind.RECEIVER).get(query.name());
+        if (text == null) {
+            throw AlertingException.unknown("there is no receiver with this name");
+        }
+        long now = System.currentTimeMillis();
+        Map<String, String> labels = Map.of("alertname", "Test");
+        Map<String, String> annotations = Map.of("summary", "This is a test of " + query.name());
+        Alert alert =
+                new Alert(
+                        "", labels, annotations, "1", Alert.State.FIRING, now, now, 0, now, false);
+        NotifiedGroup notice = new NotifiedGroup("test", labels, List.of(), now, 1);
+        Receiver receiver = Receiver.parse(text);
+        NotificationContent news =
+                new NotificationContent(query.name(), notice, List.of(alert), List.of(), now);
+        List<CompletableFuture<Trial>> trials = new ArrayList<>();
+        for (Notification message : news.messages(receiver)) {
+            String way = message.way().name().toLowerCase(Locale.ROOT);
+            trials.add(
+                    trial(
+                            way,
+                            message.to(),
+                            done -> rounds.courier().send(query.tenant(), message, now, done)));
+        }
+        if (receiver.alertmanager() != null) {
+            String url = receiver.alertmanager().url();
+            trials.add(
+                    trial(
+                            "alertmanager",
+                            url,
+                            done ->
+                                    rounds.outside()
+                                            .send(
+                                                    AlertmanagerClient.call(
+                                                            url, List.of(alert), now),
+                                                    done)));
+        }
+        return AlertResponse.ok(
+                Map.of("messages", trials.stream().map(CompletableFuture::join).toList()));
+    }
+
+    /** The outcome of one test message. */
+    record Trial(String way, String to, boolean delivered, String result) {}
+
+    private static CompletableFuture<Trial> trial(
+            String way, String to, Consumer<Consumer<CallResult>> send) {
+        CompletableFuture<CallResult> answer = new CompletableFuture<>();
+        send.accept(answer::complete);
+        return answer.completeOnTimeout(
+                        CallResult.failed("no answer"), TEST_SECONDS, TimeUnit.SECONDS)
+                .thenApply(
+                        result ->
+                                new Trial(
+                                        way,
+                                        to,
+                                        result.isSuccess(),
+                                        result.isSuccess() ? "ok" : result.words()));
+    }
+}

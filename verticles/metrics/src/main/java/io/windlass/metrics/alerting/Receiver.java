@@ -1,0 +1,99 @@
+package io.windlass.metrics.alerting;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The destinations of notifications.
+ *
+ * @param email null for none, as the other ways
+ */
+record Receiver(Email email, Webhook webhook, Phone phone, Alertmanager alertmanager) {
+
+    private static final int TARGETS_MAX = 20;
+    private static final int URL_CHARS_MAX = 500;
+    private static final Pattern ADDRESS =
+            Pattern.compile("[^\\s@<>,;\"]{1,64}@[A-Za-z0-9.-]{1,200}");
+    private static final Pattern NUMBER = Pattern.compile("\\+?[0-9]{3,20}");
+
+    /** Mail to all of these addresses. */
+    record Email(List<String> to) {}
+
+    /**
+     * An address that messages are posted to.
+     *
+     * @param secret that signs them as Standard Webhooks has it; null for none
+     */
+    record Webhook(String url, String secret) {}
+
+    /**
+     * Numbers that are called one after another until the alerts end or are silenced.
+     *
+     * @param escalateMinutes between two numbers; null for five
+     */
+    record Phone(List<String> to, Integer escalateMinutes) {
+        long pauseMillis() {
+            return (escalateMinutes == null ? 5 : escalateMinutes) * 60_000L;
+        }
+    }
+
+    /** An Alertmanager that groups and delivers the alerts itself. */
+    record Alertmanager(String url) {}
+
+    static Receiver parse(String text) {
+        Receiver receiver = Json.read(text, Receiver.class);
+        if (receiver.email == null
+                && receiver.webhook == null
+                && receiver.phone == null
+                && receiver.alertmanager == null) {
+            throw AlertingException.invalid(
+                    "a receiver needs email, webhook, phone or alertmanager");
+        }
+        if (receiver.alertmanager != null && !isUrl(receiver.alertmanager.url())) {
+            throw AlertingException.invalid("alertmanager.url must be an http or https URL");
+        }
+        if (receiver.email != null) {
+            check("email.to", receiver.email.to(), ADDRESS);
+        }
+        if (receiver.phone != null) {
+            check("phone.to", receiver.phone.to(), NUMBER);
+            Integer minutes = receiver.phone.escalateMinutes();
+            if (minutes != null && (minutes < 1 || minutes > 1_440)) {
+                throw AlertingException.invalid("phone.escalate_minutes must be 1 to 1440");
+            }
+        }
+        if (receiver.webhook != null && !isUrl(receiver.webhook.url())) {
+            throw AlertingException.invalid("webhook.url must be an address with http or https");
+        }
+        boolean signs = receiver.webhook != null && receiver.webhook.secret() != null;
+        if (signs && !NotificationSender.isSecret(receiver.webhook.secret())) {
+            throw AlertingException.invalid("webhook.secret must be whsec_ and base64");
+        }
+        return receiver;
+    }
+
+    private static void check(String name, List<String> values, Pattern pattern) {
+        boolean sound =
+                values != null
+                        && !values.isEmpty()
+                        && values.size() <= TARGETS_MAX
+                        && values.stream()
+                                .allMatch(one -> one != null && pattern.matcher(one).matches());
+        if (!sound) {
+            throw AlertingException.invalid(
+                    name + " must be a list of 1 to " + TARGETS_MAX + " valid recipients");
+        }
+    }
+
+    private static boolean isUrl(String text) {
+        try {
+            URI url = new URI(text == null ? "" : text);
+            boolean web = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
+            return web && url.getHost() != null && text.length() <= URL_CHARS_MAX;
+        } catch (URISyntaxException malformed) {
+            return false;
+        }
+    }
+}

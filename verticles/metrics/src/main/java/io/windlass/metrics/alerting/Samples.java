@@ -1,0 +1,22 @@
+package io.windlass.metrics.alerting;
+
+import io.windlass.metrics.promql.SampleSource;
+import java.util.Map;
+
+/** The stores of samples of all tenants. */
+public interface Samples {
+
+    /** The samples of a tenant; none if it has no store. */
+    SampleSource of(int tenant);
+
+    /**
+     * Scrapes the targets of these jobs and of no others of the tenant. Told about every second as
+     * long as this node leads the alerts.
+     *
+     * @param jobs their texts by their names
+     */
+    void scrape(int tenant, Map<String, String> jobs);
+
+    /** Takes the samples of a tenant's recording rules. */
+    SampleSink sink(int tenant);
+}

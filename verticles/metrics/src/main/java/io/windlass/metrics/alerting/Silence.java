@@ -1,0 +1,125 @@
+package io.windlass.metrics.alerting;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.windlass.metrics.promql.Matcher;
+import io.windlass.metrics.promql.QueryException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+
+/** Mutes matching alerts for a period; has an owner and a reason. */
+record Silence(
+        String id,
+        List<Condition> matchers,
+        @JsonProperty("startsAt") String startsAt,
+        @JsonProperty("endsAt") String endsAt,
+        @JsonProperty("updatedAt") String updatedAt,
+        @JsonProperty("createdBy") String createdBy,
+        String comment) {
+
+    private static final int TEXT_CHARS_MAX = 2_000;
+
+    /**
+     * A condition as Alertmanager writes it.
+     *
+     * @param isEqual null for yes
+     */
+    record Condition(
+            String name,
+            String value,
+            @JsonProperty("isRegex") boolean isRegex,
+            @JsonProperty("isEqual") Boolean isEqual) {
+
+        Condition {
+            isEqual = isEqual == null || isEqual;
+        }
+
+        Matcher matcher() {
+            Matcher.Kind plain = isEqual ? Matcher.Kind.EQUAL : Matcher.Kind.NOT_EQUAL;
+            Matcher.Kind regular = isEqual ? Matcher.Kind.MATCHES : Matcher.Kind.NOT_MATCHES;
+            return Matcher.of(name, isRegex ? regular : plain, value);
+        }
+    }
+
+    /**
+     * Parses and validates a silence.
+     *
+     * @param newId for one that has none yet
+     */
+    static Silence parse(String text, String newId, long now) {
+        Silence wish = Json.read(text, Silence.class);
+        boolean has =
+                wish.matchers != null && !wish.matchers.isEmpty() && wish.matchers.size() <= 100;
+        if (!has
+                || wish.matchers.stream()
+                        .anyMatch(m -> m == null || m.name == null || m.value == null)) {
+            throw AlertingException.invalid("a silence needs matchers with name and value");
+        }
+        try {
+            if (wish.conditions().stream().allMatch(matcher -> matcher.matches(""))) {
+                throw AlertingException.invalid(
+                        "at least one matcher must not match the empty string");
+            }
+        } catch (QueryException malformed) {
+            throw AlertingException.invalid(malformed.getMessage());
+        }
+        long start = wish.startsAt == null ? now : millis(wish.startsAt);
+        long end = millis(wish.endsAt);
+        if (end <= start || end <= now) {
+            throw AlertingException.invalid("end time must be in the future and after the start");
+        }
+        if (cut(wish.createdBy).isBlank() || cut(wish.comment).isBlank()) {
+            throw AlertingException.invalid(
+                    "a silence needs an owner in createdBy and a reason in comment");
+        }
+        boolean isNew = wish.id == null || wish.id.isEmpty();
+        return new Silence(
+                isNew ? newId : wish.id,
+                wish.matchers,
+                time(start),
+                time(end),
+                time(now),
+                cut(wish.createdBy),
+                cut(wish.comment));
+    }
+
+    private static String cut(String text) {
+        return text == null ? "" : text.substring(0, Math.min(text.length(), TEXT_CHARS_MAX));
+    }
+
+    List<Matcher> conditions() {
+        return matchers.stream().map(Condition::matcher).toList();
+    }
+
+    /** A copy that expires at {@code now}. */
+    Silence ended(long now) {
+        return new Silence(
+                id, matchers, startsAt, time(Math.min(now, end())), time(now), createdBy, comment);
+    }
+
+    long end() {
+        return millis(endsAt);
+    }
+
+    /** The state as Alertmanager names it. */
+    String state(long now) {
+        if (now >= end()) {
+            return "expired";
+        }
+        return now < millis(startsAt) ? "pending" : "active";
+    }
+
+    static long millis(String time) {
+        try {
+            return OffsetDateTime.parse(time == null ? "" : time).toInstant().toEpochMilli();
+        } catch (DateTimeException | ArithmeticException malformed) {
+            throw AlertingException.invalid(
+                    "\"" + time + "\" is not a time such as 2027-01-01T09:00:00Z");
+        }
+    }
+
+    static String time(long millis) {
+        return Instant.ofEpochMilli(millis).toString();
+    }
+}

@@ -1,0 +1,42 @@
+package io.windlass.metrics.alerting;
+
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.Series;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Ends the series that a tenant's rules no longer write, so that queries drop them at once. */
+final class StaleMarkers {
+    private static final double STALE = Double.longBitsToDouble(Series.STALE);
+
+    private final SampleSink store;
+    private final Map<String, Set<Labels>> written = new ConcurrentHashMap<>();
+
+    StaleMarkers(SampleSink store) {
+        this.store = store;
+    }
+
+    /** The sink for one rule; each call carries all series of one evaluation. */
+    SampleSink sink(String rule) {
+        return (time, samples) -> {
+            Map<Labels, Double> all = new HashMap<>(samples);
+            written.getOrDefault(rule, Set.of()).forEach(labels -> all.putIfAbsent(labels, STALE));
+            written.put(rule, Set.copyOf(samples.keySet()));
+            if (!all.isEmpty()) {
+                store.add(time, all);
+            }
+        };
+    }
+
+    /** Ends the series of all rules that are not among {@code rules}. */
+    void retain(Set<String> rules, long nowMillis) {
+        for (String rule : Set.copyOf(written.keySet())) {
+            if (!rules.contains(rule)) {
+                sink(rule).add(nowMillis, Map.of());
+                written.remove(rule);
+            }
+        }
+    }
+}

@@ -1,0 +1,17 @@
+/**
+ * Alerts: rules as Prometheus has them, and messages as Alertmanager sends them.
+ *
+ * <pre>
+ *   features.alerts --- entries: rules, silences ..., and what was noted before
+ *        | RoundCall, to the leader, about once a second
+ *   AlertRounds ---- Board       what the entries mean
+ *        |----- Evaluation  rules over samples: which alerts are pending, firing, resolved
+ *        |----- Planner     which groups of alerts need a message
+ *        |----- entries change, if nobody else has changed them meanwhile
+ *        `----- Deliveries  mail, webhooks, phone; removes the entry after delivery
+ * </pre>
+ *
+ * <p>A message is logged before it is sent, so a node that takes over sends what is left. It
+ * repeats only a message whose delivery was not logged.
+ */
+package io.windlass.metrics.alerting;

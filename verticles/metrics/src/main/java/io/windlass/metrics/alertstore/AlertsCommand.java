@@ -1,0 +1,83 @@
+package io.windlass.metrics.alertstore;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordCommand;
+import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Intents. Numbers 0x0901 to 0x097F, never reused. */
+sealed interface AlertsCommand extends RecordCommand<Alerts> {
+    /**
+     * A new text of an entry.
+     *
+     * @param text empty if the entry is to go
+     */
+    record Change(
+            @Property("What the entry is.") Entry.Kind kind,
+            @Property(value = "Its name.", example = "disk", min = 1, max = 200) String name,
+            @Property(
+                            value = "Its text; an empty one removes the entry.",
+                            example = "{}",
+                            max = Entry.TEXT_CHARS_MAX)
+                    String text) {}
+
+    /** Changes entries, all or none. */
+    @Message(value = 0x0901, format = 2)
+    record ChangeEntries(
+            @Tenant int tenant,
+            @Property(
+                            value =
+                                    "The version that the changes are based on; a newer one refuses"
+                                            + " them. Missing, they count in any case.",
+                            example = "7")
+                    Optional<Long> version,
+            @Property("The changes, which count together.") List<Change> changes)
+            implements AlertsCommand {
+        @Override
+        public boolean isOpening() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Alerts> decide(Alerts state, Moment moment) {
+            long newest = state.version(tenant);
+            if (version.isPresent() && version.get() != newest) {
+                return Outcome.refused(AlertsRejection.VERSION_CHANGED);
+            }
+            if (changes.stream().allMatch(change -> isDone(state, change))) {
+                return Outcome.answered(Answer.done(new AlertsEvent.Changed(newest)));
+            }
+            return isRoom(state)
+                    ? Outcome.logged(new AlertsEvent.EntriesChanged(this))
+                    : Outcome.refused(AlertsRejection.TOO_MANY_ENTRIES);
+        }
+
+        private boolean isDone(Alerts state, Change change) {
+            Entry.Id id = new Entry.Id(tenant, change.kind(), change.name());
+            return state.entries.find(id).map(Entry::text).orElse("").equals(change.text());
+        }
+
+        /** Counts each new text as a new entry, which is right but for a few under a full kind. */
+        private boolean isRoom(Alerts state) {
+            Map<Entry.Kind, Integer> added = new EnumMap<>(Entry.Kind.class);
+            for (Change change : changes) {
+                Entry.Id id = new Entry.Id(tenant, change.kind(), change.name());
+                if (!change.text().isEmpty() && !state.entries.contains(id)) {
+                    added.merge(change.kind(), 1, Integer::sum);
+                }
+            }
+            return added.entrySet().stream()
+                    .allMatch(
+                            one ->
+                                    state.count(tenant, one.getKey()) + one.getValue()
+                                            <= one.getKey().countMax());
+        }
+    }
+}

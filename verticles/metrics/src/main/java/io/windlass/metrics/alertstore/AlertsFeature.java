@@ -1,0 +1,91 @@
+package io.windlass.metrics.alertstore;
+
+import io.windlass.kernel.effect.RoundCall;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.field.Glossary;
+import io.windlass.kernel.record.MessageTypes;
+import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.record.RecordGlossary;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.TableSource;
+import java.util.List;
+import java.util.Optional;
+
+/** Stores the alert state, and schedules the leader's evaluation rounds. */
+public final class AlertsFeature implements Feature<Alerts> {
+    @Override
+    public String name() {
+        return "alerts";
+    }
+
+    @Override
+    public String group() {
+        return "metrics";
+    }
+
+    @Override
+    public List<RowType<?>> tables() {
+        return Alerts.TABLES;
+    }
+
+    @Override
+    public Alerts state(TableSource source) {
+        return new Alerts(source);
+    }
+
+    @Override
+    public List<MessageType<Command<Alerts>>> commands() {
+        return MessageTypes.of(AlertsCommand.class);
+    }
+
+    @Override
+    public List<MessageType<Event<Alerts>>> events() {
+        return MessageTypes.of(AlertsEvent.class);
+    }
+
+    @Override
+    public List<Endpoint<Alerts>> endpoints() {
+        return List.of(
+                RecordEndpoint.post(
+                                1_101,
+                                RoundCall.CHANGES,
+                                Endpoint.Scope.OPERATE,
+                                "Changes what the node has noted about alerts; meant for the node"
+                                        + " itself")
+                        .submits(AlertsCommand.ChangeEntries.class, AlertsEvent.Changed.class),
+                RecordEndpoint.get(
+                                1_102,
+                                RoundCall.ENTRIES + "/{place}",
+                                Endpoint.Scope.OPERATE,
+                                "Lists what the node has noted about alerts")
+                        .asks(AlertsQuestion.ListEntries.class, AlertsQuestion.Page.class));
+    }
+
+    @Override
+    public Glossary glossary() {
+        return RecordGlossary.of(AlertsQuestion.Page.class, AlertsEvent.Changed.class);
+    }
+
+    @Override
+    public List<AlertsRejection> rejections() {
+        return List.of(AlertsRejection.values());
+    }
+
+    /** Has the leader look at the alerts of each tenant, again as soon as it has done so. */
+    @Override
+    public List<Effect<Alerts>> effects(Alerts committed, long nowNanos) {
+        return committed.index.tenants().stream().map(AlertsFeature::round).toList();
+    }
+
+    private static Effect<Alerts> round(int tenant) {
+        return new Effect<>(
+                Integer.toString(tenant),
+                new RoundCall(tenant),
+                result -> new AlertsCommand.ChangeEntries(tenant, Optional.empty(), List.of()));
+    }
+}

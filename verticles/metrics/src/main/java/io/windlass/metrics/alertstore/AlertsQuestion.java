@@ -1,0 +1,59 @@
+package io.windlass.metrics.alertstore;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+
+/** Questions to committed rows. */
+sealed interface AlertsQuestion extends Question<Alerts> {
+    /** Asks for a page of entries. */
+    record ListEntries(
+            @Tenant int tenant,
+            @Property(
+                            value =
+                                    "The first place of the page: 0, or one more than that of the"
+                                            + " last entry of the page before.",
+                            example = "0")
+                    int place)
+            implements AlertsQuestion {
+        @Override
+        public Finding<Alerts> ask(Alerts committed, Moment now) {
+            return new Finding.Found<>(
+                    Answer.done(
+                            new Page(
+                                    committed.version(tenant),
+                                    committed.index.page(tenant, place).stream()
+                                            .map(AlertsQuestion::shown)
+                                            .toList())));
+        }
+    }
+
+    private static Shown shown(EntryIndex.Listed listed) {
+        Entry entry = listed.entry();
+        return new Shown(listed.row(), entry.id().kind(), entry.id().name(), entry.text());
+    }
+
+    /** The answer to {@link ListEntries}. */
+    record Page(
+            @Property(
+                            value =
+                                    "The number of changes so far. Pages with different ones do not"
+                                            + " belong together.",
+                            example = "7")
+                    long version,
+            @Property("The entries, none behind the last page.") List<Shown> entries)
+            implements RecordDocument {}
+
+    /** An entry as clients see it. */
+    record Shown(
+            @Property(value = "Its place in the list.", example = "0") int place,
+            @Property("What the entry is.") Entry.Kind kind,
+            @Property(value = "Its name.", example = "disk") String name,
+            @Property(value = "Its text.", example = "{}") String text)
+            implements RecordDocument {}
+}

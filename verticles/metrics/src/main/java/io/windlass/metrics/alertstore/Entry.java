@@ -1,0 +1,74 @@
+package io.windlass.metrics.alertstore;
+
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.Tenant;
+
+/**
+ * A text under a kind and a name.
+ *
+ * @param text JSON that {@code metrics.alerting} reads
+ */
+record Entry(Id id, @Property(value = "", max = Entry.TEXT_CHARS_MAX) String text) {
+    static final RecordTable<Id, Entry> ROWS =
+            RecordTable.of("alert-entries", Id.class, Entry.class);
+
+    static final int TEXT_CHARS_MAX = 20_000;
+
+    /** Names an entry. */
+    record Id(@Tenant int tenant, Kind kind, String name) {}
+
+    /** Kinds of entries, with how many of each a tenant may have. */
+    enum Kind implements StoredCode {
+        RULES(1, 1_000),
+        RECEIVER(2, 100),
+        ROUTE(3, 100),
+        INHIBITION(4, 100),
+        SILENCE(5, 1_000),
+        ALERT(6, 10_000),
+        GROUP(7, 10_000),
+        MESSAGE(8, 10_000),
+        SCRAPE(9, 1_000);
+
+        private final int code;
+        private final int countMax;
+
+        Kind(int code, int countMax) {
+            this.code = code;
+            this.countMax = countMax;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+
+        int countMax() {
+            return countMax;
+        }
+    }
+
+    /**
+     * The number of entries of a kind.
+     *
+     * @param key whose they are
+     */
+    record Tally(Key key, int count) {
+        static final RecordTable<Key, Tally> ROWS =
+                RecordTable.of("alert-tallies", Key.class, Tally.class);
+
+        /** A kind of a tenant. */
+        record Key(int tenant, Kind kind) {}
+    }
+
+    /**
+     * The number of changes of a tenant's entries.
+     *
+     * @param number rises with each
+     */
+    record Version(int tenant, long number) {
+        static final RecordTable<Integer, Version> ROWS =
+                RecordTable.of("alert-versions", Integer.class, Version.class);
+    }
+}

@@ -1,0 +1,97 @@
+package io.windlass.metrics.api;
+
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.access.Caller;
+import io.windlass.edge.door.BodyCollector;
+import io.windlass.edge.door.BodyLimit;
+import io.windlass.edge.door.Door;
+import io.windlass.edge.door.Responder;
+import io.windlass.edge.listener.BodyRoom;
+import io.windlass.edge.request.Gate;
+import io.windlass.edge.request.Problem;
+import io.windlass.kernel.endpoint.Endpoint;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The door to one call of the API, which a worker answers.
+ *
+ * @param scope what a key has to be allowed to do
+ * @param bodyBytes how large a body may be
+ */
+public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Call call)
+        implements Door {
+    private static final Optional<String> METER = Optional.of("metrics");
+    private static final String FORM = "application/x-www-form-urlencoded";
+
+    /**
+     * The parts that all doors have in common.
+     *
+     * @param bodies the memory for bodies
+     */
+    public record Shared(Gate gate, BodyRoom bodies, Workers workers) {}
+
+    /** Answers requests, on a worker. */
+    interface Call {
+        ApiAnswer answer(ApiRequest asked) throws IOException;
+    }
+
+    @Override
+    public Optional<String> timedAs() {
+        return METER;
+    }
+
+    @Override
+    public void open(HttpServerRequest request, List<String> path, long startNanos) {
+        Gate.Entry entry = shared.gate().admit(Responder.authorization(request), scope);
+        boolean hasBody = !request.method().equals(HttpMethod.GET);
+        int most = hasBody ? bodyBytes : 0;
+        new BodyCollector(
+                        request,
+                        new BodyLimit(most, shared.bodies()),
+                        new BodyCollector.Receiver() {
+                            @Override
+                            public void body(byte[] bytes) {
+                                serve(request, ((Gate.Entry.In) entry).caller(), path, bytes);
+                            }
+
+                            @Override
+                            public void refused(Problem why) {
+                                Responder.send(request.response(), why);
+                            }
+                        })
+                .begin(entry.refusal());
+    }
+
+    private void serve(HttpServerRequest request, Caller caller, List<String> path, byte[] bytes) {
+        String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
+        // curl labels every body as a form; only the paths of Prometheus take one.
+        boolean isForm =
+                request.path().startsWith("/api/v1/")
+                        && !(call instanceof WriteApi)
+                        && type != null
+                        && type.toLowerCase(Locale.ROOT).startsWith(FORM);
+        String form = isForm ? new String(bytes, StandardCharsets.UTF_8) : "";
+        String query = request.query() == null ? "" : request.query();
+        shared.workers()
+                .run(
+                        () -> {
+                            Parameters parameters = new Parameters(query, form);
+                            return call.answer(
+                                    new ApiRequest(caller.tenant(), path, parameters, bytes));
+                        })
+                .onSuccess(
+                        answer ->
+                                Responder.send(
+                                        request.response(),
+                                        answer.status(),
+                                        answer.type(),
+                                        answer.body()))
+                .onFailure(bug -> Responder.fail(request.response(), bug));
+    }
+}

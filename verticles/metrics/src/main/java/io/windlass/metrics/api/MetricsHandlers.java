@@ -1,0 +1,186 @@
+package io.windlass.metrics.api;
+
+import io.windlass.edge.door.DescribedDoor;
+import io.windlass.edge.openapi.DescribedPath;
+import io.windlass.edge.request.Problem;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.metrics.alerting.AlertingException;
+import io.windlass.metrics.ingest.RemoteWrite;
+import io.windlass.metrics.promql.QueryException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The endpoints of the Prometheus API, of scrape jobs and of retention. */
+public final class MetricsHandlers {
+    private static final int FORM_BYTES = 1 << 20;
+    private static final int OK = 200;
+    private static final int DONE = 204;
+    private static final String MATCH = "match[]";
+    private static final String TEXT = "text/plain";
+
+    private final ApiHandler.Shared questions;
+    private final ApiHandler.Shared shared;
+    private final List<DescribedDoor> all = new ArrayList<>();
+
+    /**
+     * The parts that answer.
+     *
+     * @param version of this software
+     */
+    public record Parts(
+            RemoteWrite write,
+            QueryApi query,
+            ScrapeApi scrape,
+            StoreApi store,
+            ApiForwarder forwarder,
+            String version) {}
+
+    /**
+     * Addresses of these parts.
+     *
+     * @param questions what the doors to samples share: slow ones wait for each other only
+     * @param shared what the other doors share
+     */
+    public MetricsHandlers(ApiHandler.Shared questions, ApiHandler.Shared shared, Parts parts) {
+        this.questions = questions;
+        this.shared = shared;
+        ask(parts.query());
+        show(parts);
+        keep(parts.write(), parts.store(), parts.forwarder());
+        scrape(parts.scrape());
+    }
+
+    public List<DescribedDoor> all() {
+        return List.copyOf(all);
+    }
+
+    private void ask(QueryApi query) {
+        ask(
+                path("GET /api/v1/query", "Evaluates a query at one time")
+                        .needs("query")
+                        .may("time", "timeout", "limit"),
+                query::instant);
+        ask(
+                path("GET /api/v1/query_range", "Evaluates a query at each step of a time")
+                        .needs("query", "start", "end", "step")
+                        .may("timeout", "limit"),
+                query::range);
+        ask(
+                path("GET /api/v1/series", "Lists the series that match")
+                        .needs(MATCH)
+                        .may("start", "end", "limit"),
+                query::series);
+        ask(
+                path("GET /api/v1/labels", "Lists the names of labels")
+                        .may(MATCH, "start", "end", "limit"),
+                query::labelNames);
+        ask(
+                path("GET /api/v1/query_exemplars", "Answers with no exemplar: none are kept"),
+                asked -> ApiEnvelope.texts(List.of()));
+        ask(
+                path("GET /api/v1/label/{name}/values", "Lists the values of a label")
+                        .may(MATCH, "start", "end", "limit"),
+                query::labelValues);
+        ask(path("GET /api/v1/format_query", "Formats a query").needs("query"), QueryApi::format);
+    }
+
+    private void show(Parts parts) {
+        get(
+                path("GET /api/v1/metadata", "Lists types and help texts of metrics")
+                        .may("metric", "limit"),
+                parts.query()::metadata);
+        get(
+                path("GET /api/v1/targets", "Lists the targets of scrapes"),
+                parts.forwarder().byLeader("targets", parts.scrape()::targets));
+        get(
+                path("GET /api/v1/status/buildinfo", "Reads the version, as Prometheus tells it"),
+                asked -> StoreApi.build(parts.version()));
+        get(
+                path("GET /-/healthy", "Answers while it runs").answers(OK, TEXT),
+                asked -> ApiAnswer.text(OK, "Windlass is healthy.\n"));
+        get(
+                path("GET /-/ready", "Answers while it runs").answers(OK, TEXT),
+                asked -> ApiAnswer.text(OK, "Windlass is ready.\n"));
+    }
+
+    private void keep(RemoteWrite write, StoreApi store, ApiForwarder forwarder) {
+        add(
+                path("POST /api/v1/write", "Takes samples: remote_write 1.0, compressed by snappy")
+                        .takes("application/x-protobuf")
+                        .answers(DONE, ""),
+                new ApiHandler(shared, Scope.WRITE, WriteApi.BODY_BYTES, new WriteApi(write)));
+        DescribedPath delete =
+                path("POST /api/v1/admin/tsdb/delete_series", "Deletes samples of series")
+                        .needs(MATCH)
+                        .may("start", "end")
+                        .answers(DONE, "");
+        ApiHandler.Call byAll = forwarder.byAll("delete", store::delete);
+        operate(delete, byAll);
+        operate(delete.by("PUT"), byAll);
+        String retention = "/v1/retention";
+        get(path("GET " + retention, "Reads how long samples are kept"), own(store::retention));
+        operate(
+                path("PUT " + retention, "Sets how long samples are kept")
+                        .takes(DescribedPath.JSON),
+                own(forwarder.byAll("retention", store::putRetention)));
+        get(
+                path("GET /v1/cardinality", "Lists the metrics and labels with most series")
+                        .may("limit"),
+                own(store::cardinality));
+    }
+
+    private void scrape(ScrapeApi scrape) {
+        String one = "/v1/scrapes/{name}";
+        get(path("GET /v1/scrapes", "Lists the scrapes"), own(scrape::all));
+        get(path("GET " + one, "Reads a scrape"), own(scrape::get));
+        operate(
+                path("PUT " + one, "Begins a scrape, or changes it").takes(DescribedPath.JSON),
+                own(scrape::put));
+        operate(path("DELETE " + one, "Ends a scrape").answers(DONE, ""), own(scrape::delete));
+    }
+
+    private static DescribedPath path(String endpoint, String summary) {
+        return DescribedPath.of("metrics", endpoint, summary);
+    }
+
+    /** Reports errors as problem documents, for endpoints that Prometheus does not have. */
+    private static ApiHandler.Call own(ApiHandler.Call call) {
+        return asked -> {
+            try {
+                return call.answer(asked);
+            } catch (QueryException refused) {
+                return ApiAnswer.problem(problem(refused));
+            } catch (AlertingException refused) {
+                return ApiAnswer.problem(AlertCall.problem(refused));
+            }
+        };
+    }
+
+    private static Problem problem(QueryException refused) {
+        String detail = refused.getMessage();
+        return refused.kind() == QueryException.Kind.TIMEOUT
+                ? Problem.of(new Unavailable(Unavailable.Reason.OUTCOME_UNKNOWN, detail))
+                : Problem.of(new Malformed(FieldType.INVALID_FIELD, "", detail));
+    }
+
+    /** Serves a query by GET, and by POST for those too long for a URL. */
+    private void ask(DescribedPath path, ApiHandler.Call call) {
+        add(path, new ApiHandler(questions, Scope.READ, 0, call));
+        add(path.by("POST"), new ApiHandler(questions, Scope.READ, FORM_BYTES, call));
+    }
+
+    private void get(DescribedPath path, ApiHandler.Call call) {
+        add(path, new ApiHandler(shared, Scope.READ, 0, call));
+    }
+
+    private void operate(DescribedPath path, ApiHandler.Call call) {
+        add(path, new ApiHandler(shared, Scope.OPERATE, FORM_BYTES, call));
+    }
+
+    private void add(DescribedPath path, ApiHandler door) {
+        all.add(new DescribedDoor(path, door));
+    }
+}

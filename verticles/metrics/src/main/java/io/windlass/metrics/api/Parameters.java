@@ -1,0 +1,124 @@
+package io.windlass.metrics.api;
+
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.windlass.metrics.promql.Durations;
+import io.windlass.metrics.promql.QueryException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/** The parameters of a request, from its address and from a form in its body. */
+final class Parameters {
+    private static final int COUNT_MAX = 1_024;
+    private static final double SECONDS_MAX = Long.MAX_VALUE / 1e6;
+    private static final long MILLIS = 1_000;
+
+    private final Map<String, List<String>> values = new HashMap<>();
+
+    /**
+     * Parses a query string and a form body.
+     *
+     * @throws QueryException if they are not encoded as addresses are
+     */
+    Parameters(String query, String form) {
+        for (String text : List.of(form, query)) {
+            try {
+                new QueryStringDecoder(text, StandardCharsets.UTF_8, false, COUNT_MAX)
+                        .parameters()
+                        .forEach(
+                                (name, all) ->
+                                        values.computeIfAbsent(name, any -> new ArrayList<>())
+                                                .addAll(all));
+            } catch (IllegalArgumentException malformed) {
+                throw QueryException.badData("the parameters are not URL-encoded: write % as %25");
+            }
+        }
+    }
+
+    /** Encodes the parameters as a form body. */
+    String encoded() {
+        StringJoiner form = new StringJoiner("&");
+        values.forEach(
+                (name, all) ->
+                        all.forEach(value -> form.add(encoded(name) + "=" + encoded(value))));
+        return form.toString();
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    List<String> all(String name) {
+        return values.getOrDefault(name, List.of());
+    }
+
+    /** The first value of a parameter that is not empty. */
+    Optional<String> first(String name) {
+        return all(name).stream().filter(value -> !value.isEmpty()).findFirst();
+    }
+
+    String needed(String name) {
+        return first(name).orElseThrow(() -> invalid(name, "it is missing"));
+    }
+
+    /** A time as seconds since 1970 or as RFC 3339, in milliseconds. */
+    Optional<Long> time(String name) {
+        return first(name).map(text -> time(name, text));
+    }
+
+    private static long time(String name, String text) {
+        Optional<Long> seconds = seconds(text);
+        if (seconds.isPresent()) {
+            return seconds.get();
+        }
+        try {
+            return OffsetDateTime.parse(text).toInstant().toEpochMilli();
+        } catch (DateTimeException | ArithmeticException malformed) {
+            throw invalid(name, "cannot parse \"" + text + "\" to a valid timestamp");
+        }
+    }
+
+    /** A duration as seconds or as {@code 1m30s}, in milliseconds. */
+    Optional<Long> duration(String name) {
+        return first(name).map(text -> seconds(text).orElseGet(() -> duration(name, text)));
+    }
+
+    private static long duration(String name, String text) {
+        try {
+            return Durations.millis(text);
+        } catch (QueryException malformed) {
+            throw invalid(name, "cannot parse \"" + text + "\" to a valid duration");
+        }
+    }
+
+    /** A number from 1 on; empty if there is none, or 0, which stands for no limit. */
+    Optional<Integer> limit(String name) {
+        try {
+            return first(name).map(Integer::valueOf).filter(limit -> limit > 0);
+        } catch (NumberFormatException malformed) {
+            throw invalid(name, "it has to be a whole number");
+        }
+    }
+
+    private static Optional<Long> seconds(String text) {
+        try {
+            double seconds = Double.parseDouble(text);
+            return Math.abs(seconds) < SECONDS_MAX
+                    ? Optional.of(Math.round(seconds * MILLIS))
+                    : Optional.empty();
+        } catch (NumberFormatException other) {
+            return Optional.empty();
+        }
+    }
+
+    private static QueryException invalid(String name, String why) {
+        return QueryException.badData("invalid parameter \"" + name + "\": " + why);
+    }
+}

@@ -1,0 +1,131 @@
+package io.windlass.metrics.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.metrics.promql.Matcher;
+import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.tsdb.Cardinality;
+import io.windlass.metrics.tsdb.Retention;
+import io.windlass.metrics.tsdb.SampleStore;
+import io.windlass.metrics.tsdb.SampleStores;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Answers requests about the store as a whole. Used by workers. */
+public final class StoreApi {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final List<String> RETENTION = List.of("raw_days", "minute_days", "hour_days");
+    private static final int LIMIT = 10;
+    private static final int LIMIT_MAX = 1_000;
+
+    private final SampleStores stores;
+
+    public StoreApi(SampleStores stores) {
+        this.stores = stores;
+    }
+
+    ApiAnswer retention(ApiRequest asked) throws IOException {
+        return described(stores.of(asked.tenant()).retention());
+    }
+
+    ApiAnswer putRetention(ApiRequest asked) throws IOException {
+        SampleStore store = stores.of(asked.tenant());
+        Retention now = store.retention();
+        JsonNode body = body(asked);
+        for (Map.Entry<String, JsonNode> member : body.properties()) {
+            if (!RETENTION.contains(member.getKey())) {
+                throw QueryException.badData(
+                        "the retention has no member " + member.getKey() + ", only " + RETENTION);
+            }
+        }
+        try {
+            Retention next =
+                    new Retention(
+                            days(body, "raw_days", now.rawDays()),
+                            days(body, "minute_days", now.minuteDays()),
+                            days(body, "hour_days", now.hourDays()));
+            store.retention(next);
+            return described(next);
+        } catch (IllegalArgumentException refused) {
+            throw QueryException.badData(refused.getMessage());
+        }
+    }
+
+    private static JsonNode body(ApiRequest asked) {
+        try {
+            JsonNode body = JSON.readTree(asked.body());
+            if (body.isObject()) {
+                return body;
+            }
+        } catch (IOException malformed) {
+            // The answer is the same as for other JSON than an object.
+        }
+        throw QueryException.badData("the body has to be an object, as {\"raw_days\":7}");
+    }
+
+    private static int days(JsonNode body, String name, int usual) {
+        JsonNode days = body.path(name);
+        if (!days.isMissingNode() && !days.isInt()) {
+            throw QueryException.badData(name + " has to be a whole number");
+        }
+        return days.asInt(usual);
+    }
+
+    private static ApiAnswer described(Retention retention) throws IOException {
+        ObjectNode node = JSON.createObjectNode().put("raw_days", retention.rawDays());
+        node.put("minute_days", retention.minuteDays()).put("hour_days", retention.hourDays());
+        return ScrapeApi.json(node);
+    }
+
+    ApiAnswer cardinality(ApiRequest asked) throws IOException {
+        int limit = Math.min(LIMIT_MAX, asked.parameters().limit("limit").orElse(LIMIT));
+        Cardinality cardinality = stores.of(asked.tenant()).cardinality();
+        ObjectNode node = JSON.createObjectNode().put("series", cardinality.series());
+        node.put("series_max", cardinality.seriesMax());
+        node.putArray("metrics");
+        node.putArray("labels");
+        for (Cardinality.Count metric : cardinality.metrics(limit)) {
+            node.withArray("metrics")
+                    .addObject()
+                    .put("name", metric.name())
+                    .put("series", metric.count());
+        }
+        for (Cardinality.Count label : cardinality.labels(limit)) {
+            node.withArray("labels")
+                    .addObject()
+                    .put("name", label.name())
+                    .put("values", label.count());
+        }
+        return ScrapeApi.json(node);
+    }
+
+    ApiAnswer delete(ApiRequest asked) throws IOException {
+        Parameters parameters = asked.parameters();
+        parameters.needed("match[]");
+        long from = parameters.time("start").orElse(Long.MIN_VALUE);
+        long to = parameters.time("end").orElse(Long.MAX_VALUE);
+        SampleStore store = stores.of(asked.tenant());
+        for (List<Matcher> matchers : QueryApi.selectors(parameters)) {
+            store.delete(matchers, from, to);
+        }
+        return ApiAnswer.DONE;
+    }
+
+    /** The build information by which tools detect the server. */
+    static ApiAnswer build(String version) throws IOException {
+        return ApiEnvelope.success(
+                json -> {
+                    json.writeStartObject();
+                    // Grafana chooses its requests by the version of Prometheus.
+                    json.writeStringField("version", "3.0.0");
+                    json.writeStringField("revision", version);
+                    json.writeStringField("branch", "windlass");
+                    json.writeStringField("buildUser", "");
+                    json.writeStringField("buildDate", "");
+                    json.writeStringField("goVersion", "");
+                    json.writeEndObject();
+                });
+    }
+}

@@ -1,0 +1,232 @@
+package io.windlass.metrics.ingest;
+
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.tsdb.WireException;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Reads what a target exposes: the text format of Prometheus, version 0.0.4, and OpenMetrics 1.0.
+ *
+ * <pre>
+ *   # TYPE http_requests_total counter
+ *   http_requests_total{code="200"} 1027 1395066363000
+ * </pre>
+ *
+ * <p>OpenMetrics has its times in seconds, exemplars behind a {@code #}, and an end.
+ */
+public final class Exposition {
+    /** The formats that a scrape asks for. */
+    public static final String ACCEPT =
+            "application/openmetrics-text;version=1.0.0,text/plain;version=0.0.4;q=0.5,*/*;q=0.1";
+
+    private static final Set<String> ABOUT = Set.of("TYPE", "HELP", "UNIT");
+    private static final double MILLIS = 1_000;
+
+    private final String text;
+    private final boolean isOpenMetrics;
+    private final Reader reader;
+    private int line;
+
+    /** Receives what is read. */
+    public interface Reader {
+        /**
+         * A sample.
+         *
+         * @param series its name and labels as the target writes them, for {@link #labels}
+         * @param timeMillis its time, or -1 if the target leaves it out
+         */
+        void sample(String series, double value, long timeMillis);
+
+        /** A line about a metric: its type, its help or its unit. */
+        default void about(String metric, String what, String words) {}
+    }
+
+    /**
+     * Prepares to parse {@code text}.
+     *
+     * @param type the header {@code Content-Type} of the answer
+     */
+    public Exposition(String text, String type, Reader reader) {
+        this.text = text.startsWith("\uFEFF") ? text.substring(1) : text;
+        this.isOpenMetrics = type.startsWith("application/openmetrics-text");
+        this.reader = reader;
+    }
+
+    /**
+     * Parses all lines.
+     *
+     * @throws WireException if a line is in neither format
+     */
+    public void read() {
+        boolean hasEnd = false;
+        for (int start = 0; start < text.length(); ) {
+            int end = text.indexOf('\n', start);
+            end = end < 0 ? text.length() : end;
+            line++;
+            String words = text.substring(start, end).strip();
+            if (words.startsWith("#")) {
+                hasEnd |= words.equals("# EOF");
+                about(words);
+            } else if (!words.isEmpty()) {
+                sample(words);
+            }
+            start = end + 1;
+        }
+        if (isOpenMetrics && !hasEnd) {
+            throw new WireException("the text ends without # EOF");
+        }
+    }
+
+    private void about(String words) {
+        String[] parts = words.split("[ \\t]+", 4);
+        if (parts.length >= 3 && ABOUT.contains(parts[1])) {
+            reader.about(parts[2], parts[1], parts.length > 3 ? parts[3] : "");
+        }
+    }
+
+    private void sample(String words) {
+        int behind = endOfSeries(words);
+        String series = words.substring(0, behind).strip();
+        String rest = words.substring(behind);
+        int exemplar = rest.indexOf('#');
+        String numbers = (exemplar < 0 ? rest : rest.substring(0, exemplar)).strip();
+        int gap = endOfWord(numbers);
+        String time = numbers.substring(gap).strip();
+        if (series.isEmpty()) {
+            throw malformed();
+        }
+        reader.sample(series, number(numbers.substring(0, gap)), time.isEmpty() ? -1 : time(time));
+    }
+
+    /** The place behind the name and the labels. */
+    private int endOfSeries(String words) {
+        boolean isQuoted = false;
+        boolean hasLabels = false;
+        for (int i = 0; i < words.length(); i++) {
+            char letter = words.charAt(i);
+            if (isQuoted) {
+                i += letter == '\\' ? 1 : 0;
+                isQuoted = letter != '"';
+            } else if (letter == '"') {
+                isQuoted = true;
+            } else if (letter == '{') {
+                hasLabels = true;
+            } else if (letter == '}') {
+                return i + 1;
+            } else if (!hasLabels && Character.isWhitespace(letter)) {
+                int next = i;
+                while (next < words.length() && Character.isWhitespace(words.charAt(next))) {
+                    next++;
+                }
+                if (next == words.length() || words.charAt(next) != '{') {
+                    return i;
+                }
+            }
+        }
+        throw malformed();
+    }
+
+    private static int endOfWord(String words) {
+        int end = 0;
+        while (end < words.length() && !Character.isWhitespace(words.charAt(end))) {
+            end++;
+        }
+        return end;
+    }
+
+    private double number(String word) {
+        try {
+            return switch (word) {
+                case "+Inf", "Inf", "+inf", "inf" -> Double.POSITIVE_INFINITY;
+                case "-Inf", "-inf" -> Double.NEGATIVE_INFINITY;
+                case "Nan", "nan" -> Double.NaN;
+                default -> Double.parseDouble(word);
+            };
+        } catch (NumberFormatException other) {
+            throw malformed();
+        }
+    }
+
+    private long time(String word) {
+        return Math.round(isOpenMetrics ? number(word) * MILLIS : number(word));
+    }
+
+    private WireException malformed() {
+        return new WireException("line " + line + " is not in the text format of Prometheus");
+    }
+
+    /**
+     * The labels of a series as a target writes them.
+     *
+     * @throws WireException if they are malformed
+     */
+    public static Labels labels(String series) {
+        Map<String, String> labels = new TreeMap<>();
+        int open = series.indexOf('{');
+        String name = open < 0 ? series : series.substring(0, open).strip();
+        if (!name.isEmpty()) {
+            labels.put(Labels.METRIC, name);
+        }
+        int at = open < 0 ? series.length() : skipSeparators(series, open + 1);
+        while (at < series.length() && series.charAt(at) != '}') {
+            at = label(series, at, labels);
+        }
+        return Labels.of(labels);
+    }
+
+    /** Reads one label and returns the place of the next. */
+    private static int label(String series, int start, Map<String, String> into) {
+        StringBuilder name = new StringBuilder();
+        int at = start;
+        if (series.charAt(at) == '"') {
+            // UTF-8 names are quoted: {"http.requests", "status.code"="200"}.
+            at = unquote(series, at, name);
+            if (!series.startsWith("=", at)) {
+                put(Labels.METRIC, name.toString(), into);
+                return at;
+            }
+        } else {
+            at = Math.max(start, series.indexOf('=', start));
+            name.append(series.substring(start, at).strip());
+        }
+        at = skipSeparators(series, at + 1);
+        if (name.isEmpty() || name.indexOf("\"") >= 0 || !series.startsWith("\"", at)) {
+            throw new WireException("the labels of " + series + " are malformed");
+        }
+        StringBuilder value = new StringBuilder();
+        at = unquote(series, at, value);
+        put(name.toString(), value.toString(), into);
+        return at;
+    }
+
+    private static void put(String name, String value, Map<String, String> into) {
+        if (into.put(name, value) != null) {
+            throw new WireException("a series has the label " + name + " twice");
+        }
+    }
+
+    /** Reads the quoted text at {@code quote}; returns the index of the next token. */
+    private static int unquote(String series, int quote, StringBuilder into) {
+        int at = quote + 1;
+        while (at < series.length() && series.charAt(at) != '"') {
+            char letter = series.charAt(at++);
+            if (letter == '\\' && at < series.length()) {
+                char escaped = series.charAt(at++);
+                into.append(escaped == 'n' ? '\n' : escaped);
+            } else {
+                into.append(letter);
+            }
+        }
+        return skipSeparators(series, at + 1);
+    }
+
+    private static int skipSeparators(String series, int start) {
+        int at = start;
+        while (at < series.length() && ", \t".indexOf(series.charAt(at)) >= 0) {
+            at++;
+        }
+        return at;
+    }
+}

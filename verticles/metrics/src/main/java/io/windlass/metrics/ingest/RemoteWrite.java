@@ -1,0 +1,57 @@
+package io.windlass.metrics.ingest;
+
+import io.windlass.metrics.tsdb.SampleBatch;
+import io.windlass.metrics.tsdb.SampleBatch.Outcome;
+import io.windlass.metrics.tsdb.SampleStore;
+import io.windlass.metrics.tsdb.SampleStores;
+import io.windlass.metrics.tsdb.WriteRequest;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Stores and counts the samples of remote_write 1.0 requests. */
+public final class RemoteWrite {
+
+    private final SampleStores stores;
+    private final MetricMetadata metadata;
+    private final LongAdder stored = new LongAdder();
+    private final LongAdder refused = new LongAdder();
+
+    public RemoteWrite(SampleStores stores, MetricMetadata metadata) {
+        this.stores = stores;
+        this.metadata = metadata;
+    }
+
+    public long stored() {
+        return stored.sum();
+    }
+
+    public long refused() {
+        return refused.sum();
+    }
+
+    /** Stores an uncompressed request; returns the reason if some samples were refused. */
+    public Optional<String> store(int tenant, byte[] message) throws IOException {
+        SampleBatch batch = stores.of(tenant).batch();
+        WriteRequest.read(message, batch, one -> metadata.read(tenant, one));
+        return store(tenant, batch);
+    }
+
+    /** Stores a batch; returns the reason if some samples were refused. */
+    Optional<String> store(int tenant, SampleBatch batch) throws IOException {
+        SampleStore store = stores.of(tenant);
+        Outcome outcome = store.add(batch);
+        stored.add(outcome.stored());
+        refused.add(outcome.outside() + outcome.refused());
+        if (outcome.refused() > 0) {
+            return Optional.of(store.cardinality().refusal());
+        }
+        if (outcome.outside() > 0) {
+            return Optional.of(
+                    outcome.outside()
+                            + " samples are older than the retention, or more than an hour ahead:"
+                            + " check the sender's clock");
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,194 @@
+package io.windlass.metrics.promql;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** Groups columns by labels and makes one column, or a choice of them, out of each group. */
+final class Aggregations {
+
+    private final Expression.Aggregation aggregation;
+    private final Context context;
+    private final Predicate<String> kept;
+
+    Aggregations(Expression.Aggregation aggregation, Context context) {
+        this.aggregation = aggregation;
+        this.context = context;
+        List<String> labels = aggregation.labels();
+        this.kept =
+                aggregation.without()
+                        ? name -> !labels.contains(name) && !name.equals(Labels.METRIC)
+                        : labels::contains;
+    }
+
+    private Map<Labels, List<Column>> groups(List<Column> columns) {
+        Map<Labels, List<Column>> groups = new LinkedHashMap<>();
+        for (Column column : columns) {
+            Labels labels = column.labels().keep(kept);
+            groups.computeIfAbsent(labels, first -> new ArrayList<>()).add(column);
+        }
+        return groups;
+    }
+
+    /**
+     * One column for each group.
+     *
+     * @param parameters the parameter of {@code quantile} at each step; unused by other
+     *     aggregations
+     */
+    List<Column> reduce(List<Column> columns, double[] parameters) {
+        if (aggregation.aggregator() == Aggregator.QUANTILE) {
+            warnOfShares(parameters);
+        }
+        List<Column> results = new ArrayList<>();
+        groups(columns)
+                .forEach(
+                        (labels, group) -> {
+                            context.budget().checkTime();
+                            boolean unnamed = group.stream().anyMatch(Column::unnamed);
+                            results.add(new Column(labels, unnamed, reduced(group, parameters)));
+                        });
+        return results;
+    }
+
+    private void warnOfShares(double[] shares) {
+        for (double share : shares) {
+            if (!Quantiles.isShare(share)) {
+                String message = "quantile value should be between 0 and 1, got ";
+                int position = aggregation.parameter().orElseThrow().start();
+                context.remarks().warn(message + Numbers.plain(share), position);
+                return;
+            }
+        }
+    }
+
+    private double[] reduced(List<Column> group, double[] parameters) {
+        int steps = group.get(0).values().length;
+        double[] results = new double[steps];
+        double[] present = new double[group.size()];
+        double[] marks = new double[group.size()];
+        for (int step = 0; step < steps; step++) {
+            int count = 0;
+            int histograms = 0;
+            for (Column column : group) {
+                double value = column.values()[step];
+                if (NativeHistograms.is(value)) {
+                    marks[histograms++] = value;
+                } else if (Column.isPresent(value)) {
+                    present[count++] = value;
+                }
+            }
+            double result = count == 0 ? Column.ABSENT : reduced(present, count, parameters, step);
+            results[step] =
+                    histograms == 0
+                            ? result
+                            : context.histograms()
+                                    .aggregate(
+                                            aggregation,
+                                            count,
+                                            result,
+                                            Arrays.copyOf(marks, histograms));
+        }
+        return results;
+    }
+
+    /** Drops the histogram samples of a column: they cannot be compared with floats. */
+    private Column comparable(Column column) {
+        if (!NativeHistograms.isAny(column.values())) {
+            return column;
+        }
+        context.histograms().ignored(aggregation);
+        return new Column(
+                column.labels(), column.unnamed(), NativeHistograms.left(column.values()));
+    }
+
+    private double reduced(double[] values, int count, double[] parameters, int step) {
+        return switch (aggregation.aggregator()) {
+            case SUM -> Mean.sum(values, count);
+            case AVG -> average(values, count);
+            case COUNT -> count;
+            case GROUP -> 1;
+            case MIN -> {
+                double least = values[0];
+                for (int i = 1; i < count; i++) {
+                    least = RangeFunctions.lesser(least, values[i]);
+                }
+                yield least;
+            }
+            case MAX -> {
+                double most = values[0];
+                for (int i = 1; i < count; i++) {
+                    most = RangeFunctions.greater(most, values[i]);
+                }
+                yield most;
+            }
+            case STDVAR -> Mean.variance(values, count);
+            case STDDEV -> Math.sqrt(Mean.variance(values, count));
+            case QUANTILE -> Quantiles.of(parameters[step], values, count);
+            default -> throw new IllegalStateException("not reduced to one value");
+        };
+    }
+
+    private static double average(double[] values, int count) {
+        Mean mean = new Mean();
+        for (int i = 0; i < count; i++) {
+            mean.add(values[i]);
+        }
+        return mean.mean();
+    }
+
+    /** The columns with only those values that are chosen at their step. */
+    List<Column> choose(List<Column> columns, double[] parameters) {
+        Choice choice = new Choice(aggregation.aggregator(), parameters);
+        List<Column> results = new ArrayList<>();
+        for (List<Column> group : groups(columns).values()) {
+            context.budget().checkTime();
+            results.addAll(choice.of(group.stream().map(this::comparable).toList()));
+        }
+        return results;
+    }
+
+    /** Implements {@code count_values}: counts the series that have each value. */
+    List<Column> countValues(List<Column> columns, String label) {
+        if (!Escapes.isName(label)) {
+            throw QueryException.execution("invalid label name " + Escapes.quoted(label));
+        }
+        Map<Labels, double[]> counts = new LinkedHashMap<>();
+        groups(columns)
+                .forEach(
+                        (labels, group) -> {
+                            for (Column column : group) {
+                                count(column, labels.keep(n -> !n.equals(label)), label, counts);
+                            }
+                        });
+        List<Column> results = new ArrayList<>();
+        counts.forEach((labels, values) -> results.add(new Column(labels, values)));
+        return results;
+    }
+
+    private String text(double value) {
+        return NativeHistograms.is(value)
+                ? context.histograms().get(value).toString()
+                : Numbers.plain(value);
+    }
+
+    private void count(Column column, Labels labels, String label, Map<Labels, double[]> counts) {
+        double[] values = column.values();
+        for (int step = 0; step < values.length; step++) {
+            if (!column.has(step)) {
+                continue;
+            }
+            Labels counted = labels.with(label, text(values[step]));
+            double[] totals = counts.get(counted);
+            if (totals == null) {
+                context.budget().take(values.length);
+                totals = Column.absent(values.length);
+                counts.put(counted, totals);
+            }
+            totals[step] = Column.isPresent(totals[step]) ? totals[step] + 1 : 1;
+        }
+    }
+}

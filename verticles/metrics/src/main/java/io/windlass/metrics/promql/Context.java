@@ -1,0 +1,21 @@
+package io.windlass.metrics.promql;
+
+/**
+ * The state that all parts of a query share.
+ *
+ * @param grid the times that the client asks for, to which {@code @ start()} refers
+ */
+record Context(
+        SampleSource source,
+        SampleBudget budget,
+        Grid grid,
+        Columns columns,
+        Remarks remarks,
+        NativeHistograms histograms) {
+
+    /** The lookback: a selector ignores samples older than this. */
+    static final long LOOKBACK_MILLIS = 300_000;
+
+    /** The default step of a subquery. */
+    static final long SUBQUERY_STEP_MILLIS = 60_000;
+}

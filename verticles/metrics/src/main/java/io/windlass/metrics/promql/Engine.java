@@ -1,0 +1,140 @@
+package io.windlass.metrics.promql;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Answers queries over a store of samples. Safe for several threads if the store is. */
+public final class Engine {
+
+    /** The most samples of a series that a range query may ask for. */
+    public static final int MAX_POINTS = 11_000;
+
+    private final SampleSource source;
+    private final boolean experimental;
+
+    public Engine(SampleSource source) {
+        this(source, false);
+    }
+
+    /**
+     * Creates an engine.
+     *
+     * @param experimental whether queries may use functions that Prometheus has behind a flag;
+     *     metric names are then dropped only at the end of a query, so label functions can read
+     *     them
+     */
+    Engine(SampleSource source, boolean experimental) {
+        this.source = source;
+        this.experimental = experimental;
+    }
+
+    /**
+     * Parses a query without evaluating it.
+     *
+     * @throws QueryException if it cannot be read
+     */
+    public static void check(String query) {
+        Parser.parse(query, false);
+    }
+
+    /**
+     * The result at one time.
+     *
+     * @throws QueryException if the query cannot be read or has no result
+     */
+    public QueryResult instant(String query, long atMillis, SampleBudget budget) {
+        Expression expression = Parser.parse(query, experimental);
+        Grid grid = new Grid(atMillis, 0, 1);
+        Remarks remarks = new Remarks(query);
+        Evaluator evaluator = evaluator(grid, budget, remarks);
+        if (expression.type() == Expression.Type.MATRIX) {
+            return answer(QueryResult.Type.MATRIX, samples(evaluator, expression), "", remarks);
+        }
+        Value value = evaluator.evaluate(expression);
+        if (value instanceof Value.Text text) {
+            return answer(QueryResult.Type.STRING, List.of(), text.value(), remarks);
+        }
+        QueryResult.Type type =
+                value instanceof Value.Scalar ? QueryResult.Type.SCALAR : QueryResult.Type.VECTOR;
+        return answer(type, series(value, grid, evaluator), "", remarks);
+    }
+
+    /**
+     * The results at times from a start to an end, both included, sorted by labels.
+     *
+     * @throws QueryException if the query cannot be read or has no result
+     */
+    public QueryResult range(
+            String query, long fromMillis, long toMillis, long stepMillis, SampleBudget budget) {
+        if (stepMillis <= 0) {
+            throw QueryException.badData(
+                    "zero or negative query resolution step widths are not accepted. Try a positive"
+                            + " integer");
+        }
+        if (toMillis < fromMillis) {
+            throw QueryException.badData("end timestamp must not be before start time");
+        }
+        if ((toMillis - fromMillis) / stepMillis > MAX_POINTS) {
+            throw QueryException.badData(
+                    "exceeded maximum resolution of 11,000 points per timeseries. Try decreasing"
+                            + " the query resolution (?step=XX)");
+        }
+        Expression expression = Parser.parse(query, experimental);
+        if (expression.type() != Expression.Type.VECTOR
+                && expression.type() != Expression.Type.SCALAR) {
+            throw QueryException.badData(
+                    "invalid expression type "
+                            + Labels.quoted(expression.type().described())
+                            + " for range query, must be Scalar or instant Vector");
+        }
+        int count = (int) ((toMillis - fromMillis) / stepMillis) + 1;
+        Grid grid = new Grid(fromMillis, stepMillis, count);
+        Remarks remarks = new Remarks(query);
+        Evaluator evaluator = evaluator(grid, budget, remarks);
+        Value value = evaluator.evaluate(expression);
+        List<Series> series = new ArrayList<>(series(value, grid, evaluator));
+        series.sort(Comparator.comparing(Series::labels));
+        return answer(QueryResult.Type.MATRIX, series, "", remarks);
+    }
+
+    private Evaluator evaluator(Grid grid, SampleBudget budget, Remarks remarks) {
+        Columns columns = new Columns(experimental);
+        NativeHistograms histograms = new NativeHistograms(budget, remarks);
+        return new Evaluator(new Context(source, budget, grid, columns, remarks, histograms), grid);
+    }
+
+    private static List<Series> samples(Evaluator evaluator, Expression range) {
+        Grid seen = evaluator.seen(range);
+        List<Series> series = new ArrayList<>();
+        for (RangeSamples points : evaluator.points(range)) {
+            Labels labels = points.unnamed() ? points.labels().withoutMetric() : points.labels();
+            if (points.times().length > 0 && seen.count() == 1) {
+                Series one = new Series(labels, points.times(), points.values());
+                series.add(evaluator.context().histograms().told(one));
+            }
+        }
+        return series;
+    }
+
+    private static List<Series> series(Value value, Grid grid, Evaluator evaluator) {
+        if (value instanceof Value.Scalar scalar) {
+            return List.of(series(new Column(Labels.EMPTY, scalar.values()), grid));
+        }
+        return Columns.finish(((Value.Vector) value).columns()).stream()
+                .map(column -> series(column, grid))
+                .filter(series -> series.size() > 0)
+                .map(evaluator.context().histograms()::told)
+                .toList();
+    }
+
+    private static Series series(Column column, Grid grid) {
+        RangeSamples present = RangeSamples.of(column, grid);
+        return new Series(present.labels(), present.times(), present.values());
+    }
+
+    private static QueryResult answer(
+            QueryResult.Type type, List<Series> series, String text, Remarks remarks) {
+        return new QueryResult(type, series, text, remarks.warnings(), remarks.infos());
+    }
+}

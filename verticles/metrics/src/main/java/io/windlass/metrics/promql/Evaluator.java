@@ -1,0 +1,221 @@
+package io.windlass.metrics.promql;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Evaluates expressions at all times of a grid at once. */
+final class Evaluator {
+
+    private final Context context;
+    private final Grid grid;
+    private final Selection selection;
+
+    Evaluator(Context context, Grid grid) {
+        this.context = context;
+        this.grid = grid;
+        this.selection = new Selection(context);
+    }
+
+    Context context() {
+        return context;
+    }
+
+    Grid grid() {
+        return grid;
+    }
+
+    Value evaluate(Expression expression) {
+        if (expression instanceof Expression.Constant number) {
+            return new Value.Scalar(constant(number.value()));
+        }
+        if (expression instanceof Expression.Text text) {
+            return new Value.Text(text.value());
+        }
+        if (expression instanceof Expression.Selector selector) {
+            return new Value.Vector(selection.latest(selector, grid, false));
+        }
+        if (expression instanceof Expression.Call call) {
+            return new FunctionCalls(this).evaluate(call);
+        }
+        if (expression instanceof Expression.Aggregation aggregation) {
+            return new Value.Vector(aggregate(aggregation));
+        }
+        if (expression instanceof Expression.Negation negation) {
+            return negate(evaluate(negation.of()));
+        }
+        if (expression instanceof Expression.Binary operation) {
+            return operate(operation);
+        }
+        throw new IllegalStateException("a range has no value of its own");
+    }
+
+    double[] constant(double value) {
+        context.budget().take(grid.count());
+        double[] values = new double[grid.count()];
+        Arrays.fill(values, value);
+        return values;
+    }
+
+    double[] scalar(Expression expression) {
+        return ((Value.Scalar) evaluate(expression)).values();
+    }
+
+    List<Column> vector(Expression expression) {
+        return ((Value.Vector) evaluate(expression)).columns();
+    }
+
+    String text(Expression expression) {
+        return ((Value.Text) evaluate(expression)).value();
+    }
+
+    /** The times of the samples that a selector finds, in seconds. */
+    List<Column> sampleTimes(Expression.Selector selector) {
+        return selection.latest(selector, grid, true);
+    }
+
+    private Value negate(Value value) {
+        if (value instanceof Value.Vector vector) {
+            return new Value.Vector(
+                    context.columns()
+                            .map(vector.columns(), x -> -x, context.histograms()::negated));
+        }
+        double[] values = ((Value.Scalar) value).values();
+        return new Value.Scalar(Arrays.stream(values).map(x -> -x).toArray());
+    }
+
+    private Value operate(Expression.Binary operation) {
+        Value left = evaluate(operation.left());
+        Value right = evaluate(operation.right());
+        if (left instanceof Value.Scalar one && right instanceof Value.Scalar other) {
+            double[] values = new double[grid.count()];
+            for (int i = 0; i < values.length; i++) {
+                values[i] = operation.operator().apply(one.values()[i], other.values()[i]);
+            }
+            return new Value.Scalar(values);
+        }
+        return new Value.Vector(operate(operation, left, right));
+    }
+
+    private List<Column> operate(Expression.Binary operation, Value left, Value right) {
+        if (left instanceof Value.Vector vector && right instanceof Value.Scalar scalar) {
+            return operate(operation, vector.columns(), scalar.values(), false);
+        }
+        if (left instanceof Value.Scalar scalar && right instanceof Value.Vector vector) {
+            return operate(operation, vector.columns(), scalar.values(), true);
+        }
+        List<Column> one = ((Value.Vector) left).columns();
+        List<Column> other = ((Value.Vector) right).columns();
+        if (operation.operator().isSet()) {
+            return new SetOperation(operation.operator(), operation.matching())
+                    .of(one, other, grid.count());
+        }
+        return new VectorMatch(operation, context).of(one, other, grid.count());
+    }
+
+    private List<Column> operate(
+            Expression.Binary operation, List<Column> columns, double[] scalars, boolean first) {
+        InfixOperator operator = operation.operator();
+        boolean filters = operator.isComparison() && !operation.bool();
+        List<Column> results = new ArrayList<>(columns.size());
+        for (Column column : columns) {
+            double[] values = column.values().clone();
+            for (int i = 0; i < values.length; i++) {
+                if (!Column.isPresent(values[i])) {
+                    continue;
+                }
+                double left = first ? scalars[i] : values[i];
+                double right = first ? values[i] : scalars[i];
+                if (NativeHistograms.is(values[i])) {
+                    values[i] = context.histograms().apply(operation, left, right);
+                } else if (!filters) {
+                    values[i] = operator.apply(left, right);
+                } else if (!operator.holds(left, right)) {
+                    values[i] = Column.ABSENT;
+                }
+            }
+            Column result = new Column(column.labels(), column.unnamed(), values);
+            if (!filters || !result.isEmpty()) {
+                results.add(result);
+            }
+        }
+        return filters ? results : context.columns().unnamed(results);
+    }
+
+    private List<Column> aggregate(Expression.Aggregation aggregation) {
+        Aggregations aggregations = new Aggregations(aggregation, context);
+        Optional<Expression> parameter = aggregation.parameter();
+        if (aggregation.aggregator() == Aggregator.COUNT_VALUES) {
+            String label = text(parameter.orElseThrow());
+            return aggregations.countValues(vector(aggregation.of()), label);
+        }
+        double[] parameters = parameter.map(this::scalar).orElseGet(() -> new double[0]);
+        List<Column> columns = vector(aggregation.of());
+        return switch (aggregation.aggregator()) {
+            case TOPK, BOTTOMK, LIMITK, LIMIT_RATIO -> aggregations.choose(columns, parameters);
+            default -> aggregations.reduce(columns, parameters);
+        };
+    }
+
+    /** The end time of the range at each step. */
+    Grid seen(Expression range) {
+        Timing timing =
+                range instanceof Expression.Range selected
+                        ? selected.selector().timing()
+                        : ((Expression.Subquery) range).timing();
+        return timing.of(grid, context.grid());
+    }
+
+    static long millis(Expression range) {
+        return range instanceof Expression.Range selected
+                ? selected.millis()
+                : ((Expression.Subquery) range).millis();
+    }
+
+    /** The samples that lie in the range of any step. */
+    List<RangeSamples> points(Expression range) {
+        if (range instanceof Expression.Range selected) {
+            return selection.samples(selected, seen(range));
+        }
+        Expression.Subquery subquery = (Expression.Subquery) range;
+        Grid seen = seen(range);
+        long step =
+                subquery.stepMillis() == 0 ? Context.SUBQUERY_STEP_MILLIS : subquery.stepMillis();
+        long start = Math.floorDiv(seen.start() - subquery.millis(), step) * step + step;
+        long count = seen.end() < start ? 0 : (seen.end() - start) / step + 1;
+        context.budget().take(count);
+        if (count == 0) {
+            return List.of();
+        }
+        Grid inner = new Grid(start, step, (int) Math.min(count, Integer.MAX_VALUE - 8));
+        Value value = new Evaluator(context, inner).evaluate(subquery.of());
+        List<Column> columns =
+                value instanceof Value.Vector vector
+                        ? vector.columns()
+                        : List.of(new Column(Labels.EMPTY, ((Value.Scalar) value).values()));
+        return columns.stream().map(column -> RangeSamples.of(column, inner)).toList();
+    }
+
+    /** The labels that a selector fixes with {@code =}; {@code absent} returns them. */
+    static Labels pinned(Expression expression) {
+        Expression inner =
+                expression instanceof Expression.Range range ? range.selector() : expression;
+        if (!(inner instanceof Expression.Selector selector)) {
+            return Labels.EMPTY;
+        }
+        Map<String, String> pinned = new java.util.HashMap<>();
+        for (Matcher matcher : selector.matchers()) {
+            boolean once =
+                    selector.matchers().stream()
+                                    .filter(m -> m.name().equals(matcher.name()))
+                                    .count()
+                            == 1;
+            if (once && matcher.kind() == Matcher.Kind.EQUAL) {
+                pinned.put(matcher.name(), matcher.value());
+            }
+        }
+        return Labels.of(pinned).withoutMetric();
+    }
+}

@@ -1,0 +1,122 @@
+package io.windlass.metrics.promql;
+
+import java.util.List;
+import java.util.Optional;
+
+/** A part of a query. */
+sealed interface Expression {
+
+    /** The value types, with their names in Prometheus. */
+    enum Type {
+        SCALAR("scalar", "scalar"),
+        VECTOR("vector", "instant vector"),
+        MATRIX("matrix", "range vector"),
+        STRING("string", "string");
+
+        private final String word;
+        private final String described;
+
+        Type(String word, String described) {
+            this.word = word;
+            this.described = described;
+        }
+
+        String word() {
+            return word;
+        }
+
+        String described() {
+            return described;
+        }
+    }
+
+    /** The offset in the query, for the positions in errors and warnings. */
+    int start();
+
+    Type type();
+
+    record Constant(double value, int start) implements Expression {
+        @Override
+        public Type type() {
+            return Type.SCALAR;
+        }
+    }
+
+    record Text(String value, int start) implements Expression {
+        @Override
+        public Type type() {
+            return Type.STRING;
+        }
+    }
+
+    record Selector(List<Matcher> matchers, Timing timing, int start) implements Expression {
+        @Override
+        public Type type() {
+            return Type.VECTOR;
+        }
+    }
+
+    /** The samples of a selector over a range of time. */
+    record Range(Selector selector, long millis, int start) implements Expression {
+        @Override
+        public Type type() {
+            return Type.MATRIX;
+        }
+    }
+
+    /**
+     * The values of an expression over a range of time.
+     *
+     * @param stepMillis the resolution, 0 for the default
+     */
+    record Subquery(Expression of, long millis, long stepMillis, Timing timing, int start)
+            implements Expression {
+        @Override
+        public Type type() {
+            return Type.MATRIX;
+        }
+    }
+
+    record Negation(Expression of, int start) implements Expression {
+        @Override
+        public Type type() {
+            return of.type();
+        }
+    }
+
+    record Binary(
+            InfixOperator operator,
+            Expression left,
+            Expression right,
+            boolean bool,
+            Matching matching,
+            int start)
+            implements Expression {
+        @Override
+        public Type type() {
+            boolean scalars = left.type() == Type.SCALAR && right.type() == Type.SCALAR;
+            return scalars ? Type.SCALAR : Type.VECTOR;
+        }
+    }
+
+    record Call(Function function, List<Expression> arguments, int start) implements Expression {
+        @Override
+        public Type type() {
+            return function.result();
+        }
+    }
+
+    record Aggregation(
+            Aggregator aggregator,
+            Optional<Expression> parameter,
+            Expression of,
+            boolean without,
+            List<String> labels,
+            int start)
+            implements Expression {
+        @Override
+        public Type type() {
+            return Type.VECTOR;
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.windlass.metrics.promql;
+
+import com.google.re2j.Matcher;
+import com.google.re2j.Pattern;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Functions that write labels. */
+final class LabelFunctions {
+
+    private LabelFunctions() {}
+
+    /** Implements {@code label_replace}. */
+    static List<Column> replace(List<Column> columns, List<String> texts, SampleBudget budget) {
+        String target = texts.get(0);
+        String replacement = texts.get(1);
+        String source = texts.get(2);
+        Pattern pattern = pattern(texts.get(3));
+        checkName(target, "invalid destination label name in label_replace(): ");
+        return write(
+                columns,
+                target,
+                labels -> {
+                    Matcher found = pattern.matcher(labels.get(source));
+                    return found.matches() ? expand(replacement, found, pattern, budget) : null;
+                });
+    }
+
+    private static Pattern pattern(String expression) {
+        try {
+            return io.windlass.metrics.promql.Matcher.pattern(expression);
+        } catch (QueryException malformed) {
+            throw QueryException.execution(
+                    "invalid regular expression in label_replace(): " + expression);
+        }
+    }
+
+    /** Implements {@code label_join}. */
+    static List<Column> join(List<Column> columns, List<String> texts, SampleBudget budget) {
+        String target = texts.get(0);
+        List<String> sources = texts.subList(2, texts.size());
+        checkName(target, "invalid destination label name in label_join(): ");
+        for (String source : sources) {
+            checkName(source, "invalid source label name in label_join(): ");
+        }
+        return write(
+                columns,
+                target,
+                labels -> {
+                    List<String> values = sources.stream().map(labels::get).toList();
+                    values.forEach(
+                            value -> budget.takeText(value.length() + texts.get(1).length()));
+                    return String.join(texts.get(1), values);
+                });
+    }
+
+    private static void checkName(String name, String refusal) {
+        if (!Escapes.isName(name)) {
+            throw QueryException.execution(refusal + Escapes.quoted(name));
+        }
+    }
+
+    /** Writes a label of each column; null leaves it as it is. */
+    private static List<Column> write(
+            List<Column> columns, String target, Function<Labels, String> value) {
+        List<Column> results = new ArrayList<>(columns.size());
+        for (Column column : columns) {
+            String written = value.apply(column.labels());
+            if (written == null) {
+                results.add(column);
+                continue;
+            }
+            boolean unnamed = column.unnamed() && !target.equals(Labels.METRIC);
+            Labels labels = column.labels().with(target, written);
+            results.add(new Column(labels, unnamed, column.values()));
+        }
+        return Columns.merge(results);
+    }
+
+    /** Puts groups in place of {@code $1}, {@code $name} and <code>${name}</code>, as Go does. */
+    static String expand(String template, Matcher found, Pattern pattern, SampleBudget budget) {
+        budget.takeText(template.length());
+        StringBuilder text = new StringBuilder();
+        int at = 0;
+        while (at < template.length()) {
+            char next = template.charAt(at++);
+            if (next != '$' || at == template.length()) {
+                text.append(next);
+                continue;
+            }
+            boolean braces = template.charAt(at) == '{';
+            int start = braces ? at + 1 : at;
+            int end = start;
+            while (end < template.length() && isWord(template.charAt(end))) {
+                end++;
+            }
+            boolean closed = !braces || (end < template.length() && template.charAt(end) == '}');
+            if (end > start && closed) {
+                String group = group(template.substring(start, end), found, pattern);
+                budget.takeText(group.length());
+                text.append(group);
+                at = braces ? end + 1 : end;
+            } else {
+                text.append('$');
+                at += template.charAt(at) == '$' ? 1 : 0;
+            }
+        }
+        return text.toString();
+    }
+
+    private static boolean isWord(char letter) {
+        return letter == '_' || (letter < 128 && Character.isLetterOrDigit(letter));
+    }
+
+    private static String group(String name, Matcher found, Pattern pattern) {
+        Integer number = pattern.namedGroups().get(name);
+        if (number == null && name.length() < 4 && name.chars().allMatch(Character::isDigit)) {
+            number = Integer.valueOf(name);
+        }
+        boolean there = number != null && number <= found.groupCount();
+        String group = there ? found.group(number) : null;
+        return group == null ? "" : group;
+    }
+}

@@ -1,0 +1,103 @@
+package io.windlass.metrics.promql;
+
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+
+/**
+ * A condition on one label. A regular expression has to match the whole value, in the syntax of RE2
+ * and in time linear to the value. A series without the label has the empty value.
+ */
+public final class Matcher {
+
+    /** Kinds of conditions, with their operators. */
+    public enum Kind {
+        EQUAL("="),
+        NOT_EQUAL("!="),
+        MATCHES("=~"),
+        NOT_MATCHES("!~");
+
+        private final String sign;
+
+        Kind(String sign) {
+            this.sign = sign;
+        }
+
+        public String sign() {
+            return sign;
+        }
+    }
+
+    private final String name;
+    private final Kind kind;
+    private final String value;
+    private final Pattern pattern;
+
+    private Matcher(String name, Kind kind, String value, Pattern pattern) {
+        this.name = name;
+        this.kind = kind;
+        this.value = value;
+        this.pattern = pattern;
+    }
+
+    /**
+     * Creates a matcher.
+     *
+     * @throws QueryException if the value of {@code =~} or {@code !~} is no regular expression
+     */
+    public static Matcher of(String name, Kind kind, String value) {
+        boolean literal = kind == Kind.EQUAL || kind == Kind.NOT_EQUAL;
+        return new Matcher(name, kind, value, literal ? null : pattern(value));
+    }
+
+    static Pattern pattern(String expression) {
+        Regex.checkSize(expression);
+        try {
+            return Pattern.compile(expression, Pattern.DOTALL);
+        } catch (PatternSyntaxException malformed) {
+            throw QueryException.badData("error parsing regexp: " + malformed.getMessage());
+        }
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    public String value() {
+        return value;
+    }
+
+    public boolean matches(String candidate) {
+        return switch (kind) {
+            case EQUAL -> value.equals(candidate);
+            case NOT_EQUAL -> !value.equals(candidate);
+            case MATCHES -> pattern.matches(candidate);
+            case NOT_MATCHES -> !pattern.matches(candidate);
+        };
+    }
+
+    public boolean matches(Labels labels) {
+        return matches(labels.get(name));
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Matcher matcher
+                && name.equals(matcher.name)
+                && kind == matcher.kind
+                && value.equals(matcher.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * name.hashCode() + value.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return name + kind.sign + Labels.quoted(value);
+    }
+}

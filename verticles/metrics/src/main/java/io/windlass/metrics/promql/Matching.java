@@ -1,0 +1,29 @@
+package io.windlass.metrics.promql;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The vector matching clause of a binary operator.
+ *
+ * @param on true for {@code on}, false for {@code ignoring}
+ * @param included the labels that the result copies from the "one" side
+ */
+record Matching(boolean on, List<String> labels, Side many, List<String> included) {
+
+    static final Matching ALL_LABELS = new Matching(false, List.of(), Side.NONE, List.of());
+
+    /** The "many" side: {@code group_left}, {@code group_right} or neither. */
+    enum Side {
+        NONE,
+        LEFT,
+        RIGHT
+    }
+
+    /** Tests whether a label takes part in the match. */
+    Predicate<String> decisive() {
+        return on
+                ? labels::contains
+                : name -> !labels.contains(name) && !name.equals(Labels.METRIC);
+    }
+}

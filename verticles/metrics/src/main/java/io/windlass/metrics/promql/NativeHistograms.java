@@ -1,0 +1,193 @@
+package io.windlass.metrics.promql;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The native histograms that a query works with. A sample refers to one by a NaN mark, see {@link
+ * Series#mark}, so code that only moves samples need not know about histograms.
+ */
+final class NativeHistograms {
+
+    private static final String SCHEMAS =
+            "vector contains a mix of histograms with exponential and custom buckets schemas";
+
+    private final SampleBudget budget;
+    private final Remarks remarks;
+    private final List<Histogram> all = new ArrayList<>();
+
+    NativeHistograms(SampleBudget budget, Remarks remarks) {
+        this.budget = budget;
+        this.remarks = remarks;
+    }
+
+    static boolean is(double value) {
+        return Series.isMark(value);
+    }
+
+    static boolean isAny(double[] values) {
+        for (double value : values) {
+            if (is(value)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The values without histograms. */
+    static double[] left(double[] values) {
+        if (!isAny(values)) {
+            return values;
+        }
+        double[] left = values.clone();
+        for (int i = 0; i < left.length; i++) {
+            left[i] = is(left[i]) ? Column.ABSENT : left[i];
+        }
+        return left;
+    }
+
+    /** Stores a histogram and returns its mark. */
+    double add(Histogram histogram) {
+        budget.take(histogram.size());
+        all.add(histogram);
+        return Series.mark(all.size() - 1);
+    }
+
+    Histogram get(double mark) {
+        int place = Series.place(mark);
+        return place < all.size() ? all.get(place) : Histogram.EMPTY;
+    }
+
+    /** Imports the histograms of a stored series, and replaces its marks. */
+    Series taken(Series series) {
+        if (!series.hasHistograms()) {
+            return series;
+        }
+        double[] values = series.values().clone();
+        for (int i = 0; i < values.length; i++) {
+            values[i] = series.histogram(i).map(this::add).orElse(values[i]);
+        }
+        return series.with(values, List.of());
+    }
+
+    /** Attaches the histograms to a result series. */
+    Series told(Series series) {
+        return isAny(series.values()) ? series.with(series.values(), all) : series;
+    }
+
+    double negated(double mark) {
+        return add(get(mark).times(-1));
+    }
+
+    /**
+     * Applies an operator to operands of which at least one is a histogram.
+     *
+     * @return {@link Column#ABSENT} with a remark if the operands are incompatible
+     */
+    double apply(Expression.Binary operation, double left, double right) {
+        InfixOperator operator = operation.operator();
+        if (is(left) && is(right)) {
+            if (operator == InfixOperator.EQUAL || operator == InfixOperator.NOT_EQUAL) {
+                boolean isSame = get(left).isSame(get(right));
+                boolean holds = isSame == (operator == InfixOperator.EQUAL);
+                return operation.bool() ? (holds ? 1 : 0) : holds ? left : Column.ABSENT;
+            }
+            if (operator == InfixOperator.ADD || operator == InfixOperator.SUBTRACT) {
+                boolean isSum = operator == InfixOperator.ADD;
+                String doing = isSum ? "addition" : "subtraction";
+                return sum(get(left), get(right), isSum ? 1 : -1, doing, "", operation.start())
+                        .map(this::add)
+                        .orElse(Column.ABSENT);
+            }
+        } else if (operator == InfixOperator.MULTIPLY) {
+            return add(is(left) ? get(left).times(right) : get(right).times(left));
+        } else if (operator == InfixOperator.DIVIDE && is(left)) {
+            return add(get(left).dividedBy(right));
+        }
+        String message = "incompatible sample types encountered for binary operator %s: %s %s %s";
+        remarks.inform(
+                message.formatted(
+                        Labels.quoted(operator.sign()), type(left), operator.sign(), type(right)),
+                operation.start());
+        return Column.ABSENT;
+    }
+
+    private static String type(double value) {
+        return is(value) ? "histogram" : "float";
+    }
+
+    /**
+     * Returns {@code first + factor * second}.
+     *
+     * @param doing the name of the operation, for remarks
+     * @param metric the metric name, for remarks; empty if unknown
+     */
+    Optional<Histogram> sum(
+            Histogram first,
+            Histogram second,
+            double factor,
+            String doing,
+            String metric,
+            int position) {
+        Optional<Histogram> sum = first.plus(second, factor);
+        if (sum.isEmpty()) {
+            String name = metric.isEmpty() ? "" : " for metric name " + Labels.quoted(metric);
+            remarks.warn(SCHEMAS + name, position);
+        } else if (!first.shape().bounds().equals(second.shape().bounds())) {
+            remarks.inform("mismatched custom buckets were reconciled during " + doing, position);
+        }
+        return sum;
+    }
+
+    /**
+     * The result of an aggregation over samples with histograms among them.
+     *
+     * @param numbers the number of float samples
+     * @param ofNumbers the aggregate of the float samples; absent if there are none
+     * @param marks the marks of the histogram samples
+     */
+    double aggregate(
+            Expression.Aggregation aggregation, int numbers, double ofNumbers, double[] marks) {
+        Aggregator aggregator = aggregation.aggregator();
+        switch (aggregator) {
+            case COUNT -> {
+                return numbers + marks.length;
+            }
+            case GROUP -> {
+                return 1;
+            }
+            case SUM, AVG -> {
+                if (numbers == 0) {
+                    int parts = aggregator == Aggregator.SUM ? 1 : marks.length;
+                    return total(marks, "", aggregation.start())
+                            .map(sum -> add(sum.dividedBy(parts)))
+                            .orElse(Column.ABSENT);
+                }
+                remarks.warn(
+                        "encountered a mix of histograms and floats for aggregation",
+                        aggregation.start());
+                return Column.ABSENT;
+            }
+            default -> {
+                ignored(aggregation);
+                return ofNumbers;
+            }
+        }
+    }
+
+    /** Sums histograms; empty, with a warning, if their buckets are incompatible. */
+    Optional<Histogram> total(double[] marks, String metric, int position) {
+        Optional<Histogram> total = Optional.of(get(marks[0]));
+        for (int i = 1; i < marks.length && total.isPresent(); i++) {
+            total = sum(total.get(), get(marks[i]), 1, "aggregation", metric, position);
+        }
+        return total;
+    }
+
+    void ignored(Expression.Aggregation aggregation) {
+        remarks.inform(
+                "ignored histogram in " + aggregation.aggregator().word() + " aggregation",
+                aggregation.start());
+    }
+}

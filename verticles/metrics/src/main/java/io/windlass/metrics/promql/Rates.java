@@ -1,0 +1,135 @@
+package io.windlass.metrics.promql;
+
+/** Changes of counters and gauges over time, computed exactly as in Prometheus. */
+final class Rates {
+
+    /** The longest gap to the edge of the range that is extrapolated, in mean sample intervals. */
+    private static final double BRIDGED_GAPS = 1.1;
+
+    private Rates() {}
+
+    static double rate(Window window) {
+        double seconds = (window.end() - window.start()) / 1000.0;
+        return window.size() < 2 ? Column.ABSENT : extrapolated(window, true) / seconds;
+    }
+
+    static double increase(Window window) {
+        return extrapolated(window, true);
+    }
+
+    static double delta(Window window) {
+        return extrapolated(window, false);
+    }
+
+    /**
+     * The change from the first to the last sample, extended to the ends of the range. It is
+     * extended by half a gap only where the series seems to start or to end inside, and a counter
+     * never to below zero.
+     */
+    private static double extrapolated(Window window, boolean counter) {
+        int last = window.size() - 1;
+        if (last < 1) {
+            return Column.ABSENT;
+        }
+        double first = window.value(0);
+        double change = window.last() - first;
+        if (counter) {
+            change += lostByResets(window);
+        }
+        return change * extension(window, counter, first, change);
+    }
+
+    /**
+     * The factor that extrapolates the change between the samples to the whole range.
+     *
+     * @param first the value, or the count, of the first sample
+     */
+    static double extension(Window window, boolean counter, double first, double change) {
+        int last = window.size() - 1;
+        double sampled = (window.time(last) - window.time(0)) / 1000.0;
+        double gap = sampled / last;
+        double toStart = (window.time(0) - window.start()) / 1000.0;
+        double toEnd = (window.end() - window.time(last)) / 1000.0;
+        if (toStart >= gap * BRIDGED_GAPS) {
+            toStart = gap / 2;
+        }
+        if (counter && change > 0 && first >= 0) {
+            toStart = Math.min(toStart, sampled * (first / change));
+        }
+        if (toEnd >= gap * BRIDGED_GAPS) {
+            toEnd = gap / 2;
+        }
+        return (sampled + toStart + toEnd) / sampled;
+    }
+
+    private static double lostByResets(Window window) {
+        double lost = 0;
+        double before = window.value(0);
+        for (int i = 1; i < window.size(); i++) {
+            double value = window.value(i);
+            if (value < before) {
+                lost += before;
+            }
+            before = value;
+        }
+        return lost;
+    }
+
+    /** The rate between the last two samples. */
+    static double latestRate(Window window) {
+        int last = window.size() - 1;
+        if (last < 1) {
+            return Column.ABSENT;
+        }
+        double before = window.value(last - 1);
+        double change = window.last() < before ? window.last() : window.last() - before;
+        return change / ((window.time(last) - window.time(last - 1)) / 1000.0);
+    }
+
+    static double latestDelta(Window window) {
+        int last = window.size() - 1;
+        return last < 1 ? Column.ABSENT : window.last() - window.value(last - 1);
+    }
+
+    /** The slope of the least-squares line, in units a second. */
+    static double slope(Window window) {
+        return window.size() < 2 ? Column.ABSENT : line(window, window.time(0))[0];
+    }
+
+    static double predicted(Window window, double seconds) {
+        if (window.size() < 2) {
+            return Column.ABSENT;
+        }
+        double[] line = line(window, window.now());
+        return line[0] * seconds + line[1];
+    }
+
+    /** The slope of the least-squares line, and its value at a given time. */
+    private static double[] line(Window window, long zero) {
+        Mean x = new Mean();
+        Mean y = new Mean();
+        Mean xy = new Mean();
+        Mean xx = new Mean();
+        boolean level = true;
+        int count = window.size();
+        for (int i = 0; i < count; i++) {
+            double seconds = (window.time(i) - zero) / 1000.0;
+            double value = window.value(i);
+            level &= value == window.value(0);
+            x.addToSum(seconds);
+            y.addToSum(value);
+            xy.addToSum(seconds * value);
+            xx.addToSum(seconds * seconds);
+        }
+        if (level) {
+            boolean finite = !Double.isInfinite(window.value(0));
+            return finite
+                    ? new double[] {0, window.value(0)}
+                    : new double[] {Double.NaN, Double.NaN};
+        }
+        double covariance = xy.total() - x.total() * y.total() / count;
+        double variance = xx.total() - x.total() * x.total() / count;
+        double slope = covariance / variance;
+        return new double[] {slope, y.total() / count - slope * x.total() / count};
+    }
+}

@@ -1,0 +1,128 @@
+package io.windlass.metrics.promql;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Samples with the same labels, in order of time. A stale marker, by which a source says that a
+ * series has ended, is the value with the bits {@link #STALE}.
+ */
+public final class Series {
+
+    /** The NaN by which Prometheus marks the end of a series. */
+    public static final long STALE = 0x7ff0000000000002L;
+
+    /** The high bits of the NaNs that mark native histograms; arithmetic never produces them. */
+    private static final long MARK = 0x7ffcL;
+
+    private static final int PLACE_BITS = 48;
+
+    private final Labels labels;
+    private final long[] times;
+    private final double[] values;
+    private final Optional<Totals> totals;
+    private final List<Histogram> histograms;
+
+    /**
+     * A series over arrays that nobody changes afterwards.
+     *
+     * @param times milliseconds since 1970, ascending, each once
+     * @param values as many as there are times
+     */
+    public Series(Labels labels, long[] times, double[] values) {
+        this(labels, times, values, Optional.empty(), List.of());
+    }
+
+    private Series(
+            Labels labels,
+            long[] times,
+            double[] values,
+            Optional<Totals> totals,
+            List<Histogram> histograms) {
+        if (times.length != values.length) {
+            throw new IllegalArgumentException(
+                    times.length + " times, " + values.length + " values");
+        }
+        this.labels = labels;
+        this.times = times;
+        this.values = values;
+        this.totals = totals;
+        this.histograms = histograms;
+    }
+
+    /**
+     * Returns a copy whose samples are rollups.
+     *
+     * @param counts the number of raw samples behind each; may be fractional
+     * @param sums the sum of the raw samples behind each
+     */
+    public Series with(double[] counts, double[] sums) {
+        Totals all = new Totals(counts, sums);
+        return new Series(labels, times, values, Optional.of(all), histograms);
+    }
+
+    /**
+     * The same times with other values.
+     *
+     * @param next the native histograms, indexed by the {@link #mark}s among the values
+     */
+    public Series with(double[] nextValues, List<Histogram> next) {
+        return new Series(labels, times, nextValues, totals, next);
+    }
+
+    /** The NaN that refers to the native histogram at index {@code place}. */
+    public static double mark(int place) {
+        return Double.longBitsToDouble(MARK << PLACE_BITS | place);
+    }
+
+    static boolean isMark(double value) {
+        return Double.doubleToRawLongBits(value) >>> PLACE_BITS == MARK;
+    }
+
+    static int place(double mark) {
+        return (int) Double.doubleToRawLongBits(mark) & Integer.MAX_VALUE;
+    }
+
+    boolean hasHistograms() {
+        return !histograms.isEmpty();
+    }
+
+    /** The native histogram of a sample; empty if the sample is a float. */
+    public Optional<Histogram> histogram(int index) {
+        double value = values[index];
+        boolean isThere = isMark(value) && place(value) < histograms.size();
+        return isThere ? Optional.of(histograms.get(place(value))) : Optional.empty();
+    }
+
+    Optional<Totals> totals() {
+        return totals;
+    }
+
+    public static boolean isStale(double value) {
+        return Double.doubleToRawLongBits(value) == STALE;
+    }
+
+    public Labels labels() {
+        return labels;
+    }
+
+    long[] times() {
+        return times;
+    }
+
+    double[] values() {
+        return values;
+    }
+
+    public int size() {
+        return times.length;
+    }
+
+    public long time(int index) {
+        return times[index];
+    }
+
+    public double value(int index) {
+        return values[index];
+    }
+}

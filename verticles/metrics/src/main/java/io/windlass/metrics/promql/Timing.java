@@ -1,0 +1,36 @@
+package io.windlass.metrics.promql;
+
+/**
+ * The time that {@code offset} and {@code @} give to a selector or a subquery.
+ *
+ * @param atMillis the time of {@code @}, if it has one
+ */
+record Timing(long offsetMillis, At at, long atMillis) {
+
+    static final Timing NOW = new Timing(0, At.EVALUATION, 0);
+
+    enum At {
+        EVALUATION,
+        TIME,
+        START,
+        END
+    }
+
+    Timing offset(long millis) {
+        return new Timing(millis, at, atMillis);
+    }
+
+    Timing at(At other, long millis) {
+        return new Timing(offsetMillis, other, millis);
+    }
+
+    /** Applies {@code offset} and {@code @} to the steps of a grid. */
+    Grid of(Grid grid, Grid query) {
+        return switch (at) {
+            case EVALUATION -> new Grid(grid.start() - offsetMillis, grid.step(), grid.count());
+            case TIME -> new Grid(atMillis - offsetMillis, 0, grid.count());
+            case START -> new Grid(query.start() - offsetMillis, 0, grid.count());
+            case END -> new Grid(query.end() - offsetMillis, 0, grid.count());
+        };
+    }
+}

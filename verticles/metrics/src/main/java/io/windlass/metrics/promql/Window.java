@@ -1,0 +1,103 @@
+package io.windlass.metrics.promql;
+
+import java.util.Arrays;
+
+/** A sliding window over the samples that a range function sees at one step. */
+final class Window {
+
+    private final RangeSamples points;
+    private int from;
+    private int to;
+    private long startMillis;
+    private long endMillis;
+    private long nowMillis;
+
+    Window(RangeSamples points) {
+        this.points = points;
+    }
+
+    /**
+     * Moves on to a later range, which includes its end but not its start.
+     *
+     * @param now the time of the step, which {@code offset} and {@code @} do not change
+     */
+    void move(long start, long end, long now) {
+        this.startMillis = start;
+        this.endMillis = end;
+        this.nowMillis = now;
+        long[] times = points.times();
+        while (to < times.length && times[to] <= end) {
+            to++;
+        }
+        while (from < to && times[from] <= start) {
+            from++;
+        }
+    }
+
+    int size() {
+        return to - from;
+    }
+
+    long time(int index) {
+        return points.times()[from + index];
+    }
+
+    double value(int index) {
+        return points.values()[from + index];
+    }
+
+    double last() {
+        return points.values()[to - 1];
+    }
+
+    /** The number of raw samples behind the rollups in the window; 0 without rollups. */
+    double counted() {
+        return points.totals().map(all -> Totals.sum(all.counts(), from, to)).orElse(0.0);
+    }
+
+    /** The sum of the raw samples behind the rollups in the window. */
+    double summed() {
+        return points.totals().map(all -> Totals.sum(all.sums(), from, to)).orElse(0.0);
+    }
+
+    double[] copy() {
+        return Arrays.copyOfRange(points.values(), from, to);
+    }
+
+    int histograms() {
+        int histograms = 0;
+        for (int i = from; i < to; i++) {
+            histograms += NativeHistograms.is(points.values()[i]) ? 1 : 0;
+        }
+        return histograms;
+    }
+
+    /** The number of switches between floats and histograms. */
+    int turns() {
+        int turns = 0;
+        for (int i = from + 1; i < to; i++) {
+            boolean before = NativeHistograms.is(points.values()[i - 1]);
+            turns += before != NativeHistograms.is(points.values()[i]) ? 1 : 0;
+        }
+        return turns;
+    }
+
+    /** The same range without histograms. */
+    Window numbers() {
+        Window numbers = new Window(points.numbers());
+        numbers.move(startMillis, endMillis, nowMillis);
+        return numbers;
+    }
+
+    long start() {
+        return startMillis;
+    }
+
+    long end() {
+        return endMillis;
+    }
+
+    long now() {
+        return nowMillis;
+    }
+}

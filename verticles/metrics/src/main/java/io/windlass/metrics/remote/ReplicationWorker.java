@@ -1,0 +1,95 @@
+package io.windlass.metrics.remote;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.metrics.tsdb.SampleStores;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs {@link SampleReplication} on workers, with a bounded queue. */
+public final class ReplicationWorker {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicationWorker.class);
+    private static final long TURN_MILLIS = 1_000;
+
+    /** Messages beyond this limit are dropped; the gap is detected and requested later. */
+    private static final long WAITING_BYTES_MAX = 64 << 20;
+
+    private final Vertx vertx;
+    private final ClusterPeers nodes;
+    private final SampleStores stores;
+    private final LongSupplier clock;
+    private final WorkerExecutor workers;
+    private final AtomicLong waiting = new AtomicLong();
+    private final AtomicBoolean isTurning = new AtomicBoolean();
+    private volatile boolean isStopped;
+
+    /**
+     * Prepares the replication without starting it.
+     *
+     * @param clock milliseconds since 1970
+     */
+    public ReplicationWorker(
+            Vertx vertx, ClusterPeers nodes, SampleStores stores, LongSupplier clock) {
+        this.vertx = vertx;
+        this.nodes = nodes;
+        this.stores = stores;
+        this.clock = clock;
+        this.workers = vertx.createSharedWorkerExecutor("samples-copies", 2);
+    }
+
+    /** Starts; call once the samples of earlier runs are readable and before new ones arrive. */
+    public Future<Void> start() {
+        if (nodes.others().isEmpty()) {
+            return Future.succeededFuture();
+        }
+        ReplicaLink link = nodes.links().apply(SampleReplication.LINK);
+        return workers.executeBlocking(
+                        () -> new SampleReplication(link, nodes.others(), stores, clock))
+                .map(
+                        copies -> {
+                            link.open((node, message) -> received(copies, node, message));
+                            vertx.setPeriodic(TURN_MILLIS, timer -> turn(copies));
+                            return null;
+                        });
+    }
+
+    private void turn(SampleReplication copies) {
+        if (!isStopped && isTurning.compareAndSet(false, true)) {
+            workers.executeBlocking(
+                            () -> {
+                                copies.turn();
+                                return null;
+                            },
+                            false)
+                    .onComplete(done -> isTurning.set(false));
+        }
+    }
+
+    /** Called on the network's loop; the workers keep the order of the messages. */
+    private void received(SampleReplication copies, String node, byte[] message) {
+        if (isStopped || waiting.addAndGet(message.length) > WAITING_BYTES_MAX) {
+            waiting.addAndGet(-message.length);
+            return;
+        }
+        workers.executeBlocking(
+                        () -> {
+                            copies.received(node, message);
+                            return null;
+                        })
+                .onFailure(
+                        trouble ->
+                                LOG.warn("samples of node {} are not kept: {}", node, "" + trouble))
+                .onComplete(done -> waiting.addAndGet(-message.length));
+    }
+
+    /** Stops; later messages are dropped. */
+    public Future<Void> stop() {
+        isStopped = true;
+        return workers.close();
+    }
+}

@@ -1,0 +1,138 @@
+package io.windlass.metrics.scrape;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.windlass.metrics.ingest.MetricMetadata;
+import io.windlass.metrics.tsdb.SampleStores;
+import io.windlass.metrics.tsdb.WireException;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import java.util.function.LongSupplier;
+
+/**
+ * Scrapes one target periodically. Evenly spaced timestamps compress well; an offset for each
+ * target spreads the load.
+ */
+public final class Scraper {
+    /** A scrape that starts within this tolerance gets its scheduled timestamp. */
+    private static final long LATE_MILLIS = 20;
+
+    private final Surroundings around;
+    private final Target target;
+    private final Fetch fetch;
+    private final Scrape scrape;
+    private boolean isStopped;
+    private volatile State state = new State("unknown", "", 0, 0);
+
+    /**
+     * The parts that all scrapers share.
+     *
+     * @param context on which timers run
+     * @param workers read and keep what has come
+     * @param clock milliseconds since 1970
+     */
+    public record Surroundings(
+            Vertx vertx,
+            Context context,
+            WorkerExecutor workers,
+            SampleStores stores,
+            MetricMetadata metadata,
+            LongSupplier clock) {}
+
+    /** Gets the page of a target. */
+    public interface Fetch {
+        Future<Scrape.Page> page();
+    }
+
+    /**
+     * The last scrape.
+     *
+     * @param health {@code up}, {@code down} or {@code unknown}
+     * @param error empty if there was none
+     */
+    public record State(String health, String error, long startMillis, long tookMillis) {}
+
+    Scraper(Surroundings around, Target target, Fetch fetch) {
+        this.around = around;
+        this.target = target;
+        this.fetch = fetch;
+        this.scrape = new Scrape(target, around.metadata());
+    }
+
+    public Target target() {
+        return target;
+    }
+
+    public State state() {
+        return state;
+    }
+
+    /** Begins with the first scrape, soon. */
+    void start() {
+        around.context().runOnContext(begin -> waitForNext());
+    }
+
+    /**
+     * Scrapes no more.
+     *
+     * @param isHandedOver whether another node goes on, so that no series has ended
+     */
+    void stop(boolean isHandedOver) {
+        around.context().runOnContext(end -> isStopped = true);
+        if (isHandedOver) {
+            return;
+        }
+        keep(
+                () -> {
+                    scrape.ended(around.stores().of(target.tenant()), around.clock().getAsLong());
+                    return null;
+                });
+    }
+
+    private void waitForNext() {
+        long interval = target.intervalMillis();
+        long offset = Math.floorMod(target.labels().hashCode(), interval);
+        long now = around.clock().getAsLong();
+        long due = Math.floorDiv(now - offset, interval) * interval + offset + interval;
+        around.vertx().setTimer(Math.max(1, due - now), timer -> scrape(due));
+    }
+
+    private void scrape(long due) {
+        if (isStopped) {
+            return;
+        }
+        long now = around.clock().getAsLong();
+        long start = Math.abs(now - due) <= LATE_MILLIS ? due : now;
+        fetch.page()
+                .transform(
+                        done -> {
+                            long took = around.clock().getAsLong() - now;
+                            return done.succeeded()
+                                    ? keep(() -> succeeded(done.result(), start, took))
+                                    : keep(() -> failed(done.cause(), start, took));
+                        })
+                .onComplete(done -> around.context().runOnContext(next -> waitForNext()));
+    }
+
+    private Void succeeded(Scrape.Page page, long start, long took) throws IOException {
+        try {
+            scrape.succeeded(around.stores().of(target.tenant()), page, start, took);
+            state = new State("up", "", start, took);
+            return null;
+        } catch (WireException unreadable) {
+            return failed(unreadable, start, took);
+        }
+    }
+
+    private Void failed(Throwable why, long start, long took) throws IOException {
+        state = new State("down", String.valueOf(why.getMessage()), start, took);
+        scrape.failed(around.stores().of(target.tenant()), start, took);
+        return null;
+    }
+
+    private Future<Void> keep(Callable<Void> work) {
+        return around.workers().executeBlocking(work, false);
+    }
+}

@@ -1,0 +1,151 @@
+package io.windlass.metrics.tsdb;
+
+import io.windlass.metrics.promql.BucketCounts;
+import io.windlass.metrics.promql.Histogram;
+import io.windlass.metrics.promql.Series;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * Reads a native histogram of remote_write 1.0.
+ *
+ * <pre>
+ *   1, 2: count as a number or f64 | 3: sum | 4: schema | 5: threshold | 6, 7: zeros
+ *   8: spans | 9: steps between counts | 10: counts f64             of negative buckets
+ *   11: spans | 12: steps | 13: counts                              of positive ones
+ *   14: 3 for a gauge | 15: time in milliseconds | 16: bounds f64
+ *   span     1: buckets without a count in front of it | 2: buckets with one
+ * </pre>
+ */
+final class HistogramWire {
+    private static final int BYTES_MAX = 1 << 18;
+    private static final int GAUGE = 3;
+    private static final int SCHEMA_MIN = -4;
+    private static final int SCHEMA_MAX = 8;
+
+    private double count;
+    private double sum;
+    private long schema;
+    private double threshold;
+    private double zeros;
+    private boolean isGauge;
+    private long time;
+    private List<Double> bounds = List.of();
+    private final Side negative = new Side();
+    private final Side positive = new Side();
+
+    /** Buckets on one side of 0. */
+    private static final class Side {
+        private final List<long[]> spans = new ArrayList<>();
+        private List<Double> counts = List.of();
+
+        void span(WireReader in) {
+            long[] span = new long[2];
+            while (in.hasNext()) {
+                int tag = in.tag();
+                if (tag == 0x08) {
+                    span[0] = signed(in.varint());
+                } else if (tag == 0x10) {
+                    span[1] = in.varint();
+                } else {
+                    in.skip(tag);
+                }
+            }
+            spans.add(span);
+        }
+
+        void steps(WireReader in) {
+            List<Double> all = new ArrayList<>();
+            long count = 0;
+            while (in.hasNext()) {
+                count += signed(in.varint());
+                all.add((double) count);
+            }
+            counts = all;
+        }
+
+        BucketCounts counts() {
+            TreeMap<Integer, Double> found = new TreeMap<>();
+            long index = 0;
+            int next = 0;
+            for (long[] span : spans) {
+                index += span[0];
+                for (long i = 0; i < span[1] && next < counts.size(); i++) {
+                    found.put((int) index++, counts.get(next++));
+                }
+            }
+            if (next < counts.size()) {
+                throw new WireException("a native histogram has counts without a bucket");
+            }
+            return BucketCounts.of(found);
+        }
+    }
+
+    private static long signed(long value) {
+        return value >>> 1 ^ -(value & 1);
+    }
+
+    private static List<Double> doubles(WireReader in) {
+        List<Double> all = new ArrayList<>();
+        while (in.hasNext()) {
+            all.add(in.fixedDouble());
+        }
+        return all;
+    }
+
+    /** Reads a histogram and adds it to the current series of {@code batch}. */
+    static void read(WireReader in, SampleBatch batch) {
+        if (in.remaining() > BYTES_MAX) {
+            throw new WireException(
+                    "a native histogram has more than " + BYTES_MAX + " bytes: use fewer buckets");
+        }
+        HistogramWire wire = new HistogramWire();
+        while (in.hasNext()) {
+            wire.field(in.tag(), in);
+        }
+        if (Series.isStale(wire.sum)) {
+            batch.add(wire.time, wire.sum);
+            return;
+        }
+        boolean isKnown = wire.schema >= SCHEMA_MIN && wire.schema <= SCHEMA_MAX;
+        if (!isKnown && wire.schema != Histogram.Shape.CUSTOM) {
+            throw new WireException(
+                    "a native histogram has the schema " + wire.schema + ", which is unknown");
+        }
+        Histogram.Shape shape =
+                new Histogram.Shape((int) wire.schema, wire.threshold, List.copyOf(wire.bounds));
+        batch.add(
+                wire.time,
+                new Histogram(
+                        shape,
+                        wire.count,
+                        wire.sum,
+                        wire.zeros,
+                        wire.positive.counts(),
+                        wire.negative.counts(),
+                        wire.isGauge));
+    }
+
+    private void field(int tag, WireReader in) {
+        switch (tag) {
+            case 0x08 -> count = in.varint();
+            case 0x11 -> count = in.fixedDouble();
+            case 0x19 -> sum = in.fixedDouble();
+            case 0x20 -> schema = signed(in.varint());
+            case 0x29 -> threshold = in.fixedDouble();
+            case 0x30 -> zeros = in.varint();
+            case 0x39 -> zeros = in.fixedDouble();
+            case 0x42 -> negative.span(in.message());
+            case 0x4A -> negative.steps(in.message());
+            case 0x52 -> negative.counts = doubles(in.message());
+            case 0x5A -> positive.span(in.message());
+            case 0x62 -> positive.steps(in.message());
+            case 0x6A -> positive.counts = doubles(in.message());
+            case 0x70 -> isGauge = in.varint() == GAUGE;
+            case 0x78 -> time = in.varint();
+            case 0x82 -> bounds = doubles(in.message());
+            default -> in.skip(tag);
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.windlass.metrics.tsdb;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import io.windlass.base.wire.Hashes;
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A file that records are appended to. Little-endian.
+ *
+ * <pre>
+ *   record   length u32 | crc32c u32 | bytes
+ * </pre>
+ *
+ * <p>Records wait in memory until {@link #write}, and stay there if the disk does not take them. A
+ * reader skips damaged bytes and goes on at the next whole record. Not thread-safe, but for {@link
+ * #force}.
+ */
+final class RecordFile implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(RecordFile.class);
+    private static final int HEAD = 8;
+    private static final int READ_BYTES = 1 << 16;
+    private static final int RECORD_BYTES_MAX = 1 << 17;
+
+    private final FileChannel channel;
+    private ByteBuffer waiting = buffer(1 << 16);
+    private volatile long end;
+    private long forced;
+
+    private RecordFile(FileChannel channel) {
+        this.channel = channel;
+    }
+
+    /** Opens or creates a file, passes its records to {@code reader}, and cuts off a torn tail. */
+    static RecordFile open(Path file, Consumer<ByteBuffer> reader) throws IOException {
+        FileChannel channel =
+                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        RecordFile records = new RecordFile(channel);
+        try {
+            records.end = read(file, reader);
+            channel.truncate(records.end);
+            return records;
+        } catch (IOException | RuntimeException failure) {
+            channel.close();
+            throw failure;
+        }
+    }
+
+    /** Passes each whole record to {@code reader}; returns the offset after the last one. */
+    static long read(Path file, Consumer<ByteBuffer> reader) throws IOException {
+        long at = 0;
+        long end = 0;
+        long size = Files.size(file);
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file), READ_BYTES)) {
+            while (size - at > HEAD) {
+                in.mark(HEAD + RECORD_BYTES_MAX);
+                Optional<byte[]> record = next(in);
+                if (record.isEmpty()) {
+                    in.reset();
+                    in.skipNBytes(1);
+                    at++;
+                    continue;
+                }
+                if (at > end) {
+                    LOG.warn("{} is damaged: bytes {} to {} are skipped", file, end, at);
+                }
+                reader.accept(ByteBuffer.wrap(record.get()).order(LITTLE_ENDIAN));
+                at += HEAD + record.get().length;
+                end = at;
+            }
+        }
+        return end;
+    }
+
+    private static Optional<byte[]> next(InputStream in) throws IOException {
+        ByteBuffer head = ByteBuffer.wrap(in.readNBytes(HEAD)).order(LITTLE_ENDIAN);
+        int length = head.getInt();
+        if (length <= 0 || length > RECORD_BYTES_MAX) {
+            return Optional.empty();
+        }
+        byte[] record = in.readNBytes(length);
+        boolean isWhole =
+                record.length == length && Hashes.crc32c(record, 0, length) == head.getInt();
+        return isWhole ? Optional.of(record) : Optional.empty();
+    }
+
+    /** Replaces a file atomically and returns it open. The caller syncs the directory. */
+    static RecordFile replace(Path file, Iterator<byte[]> all) throws IOException {
+        Path draft = file.resolveSibling(file.getFileName() + ".draft");
+        Files.deleteIfExists(draft);
+        RecordFile records = open(draft, record -> {});
+        try {
+            while (all.hasNext()) {
+                byte[] record = all.next();
+                records.add(record, record.length);
+                if (records.waiting() > RECORD_BYTES_MAX) {
+                    records.write();
+                }
+            }
+            records.write();
+            records.force();
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            return records;
+        } catch (IOException failure) {
+            records.channel.close();
+            Files.deleteIfExists(draft);
+            throw failure;
+        }
+    }
+
+    /** Makes the name of {@code file} survive a power failure. */
+    static void forceName(Path file) throws IOException {
+        try (FileChannel directory = FileChannel.open(file.toAbsolutePath().getParent())) {
+            directory.force(true);
+        }
+    }
+
+    /** The number of buffered bytes. */
+    int waiting() {
+        return waiting.position();
+    }
+
+    /** The bytes that the file has. */
+    long length() {
+        return end;
+    }
+
+    void add(byte[] record, int length) {
+        if (waiting.remaining() < HEAD + length) {
+            int size = Math.max(2 * waiting.capacity(), waiting.position() + HEAD + length);
+            waiting = ByteBuffer.wrap(Arrays.copyOf(waiting.array(), size), waiting.position(), 0);
+            waiting.limit(size).order(LITTLE_ENDIAN);
+        }
+        waiting.putInt(length).putInt(Hashes.crc32c(record, 0, length)).put(record, 0, length);
+    }
+
+    /** Writes the buffered records. */
+    void write() throws IOException {
+        ByteBuffer out = waiting.duplicate().flip();
+        long at = end;
+        while (out.hasRemaining()) {
+            at += channel.write(out, at);
+        }
+        end = at;
+        waiting.clear();
+    }
+
+    /** Syncs the written records to the disk. Any thread. */
+    synchronized void force() throws IOException {
+        long written = end;
+        if (written > forced) {
+            channel.force(false);
+            forced = written;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (channel) {
+            write();
+            force();
+        }
+    }
+
+    private static ByteBuffer buffer(int capacity) {
+        return ByteBuffer.allocate(capacity).order(LITTLE_ENDIAN);
+    }
+}

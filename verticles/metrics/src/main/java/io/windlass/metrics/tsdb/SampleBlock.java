@@ -1,0 +1,166 @@
+package io.windlass.metrics.tsdb;
+
+import io.windlass.base.wire.Hashes;
+import io.windlass.metrics.promql.SampleBudget;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An immutable file of samples in the format of {@link BlockWriter}. Thread-safe. */
+final class SampleBlock {
+    private static final Logger LOG = LoggerFactory.getLogger(SampleBlock.class);
+    private static final int HEADER_BYTES = 8;
+
+    private final BlockName name;
+    private final Path file;
+    private final MappedByteBuffer map;
+    private final int series;
+    private final int directory;
+    private final AtomicBoolean isDamaged = new AtomicBoolean();
+
+    private SampleBlock(BlockName name, Path file, MappedByteBuffer map) {
+        this.name = name;
+        this.file = file;
+        this.map = map;
+        int footer = map.capacity() - BlockWriter.FOOTER_BYTES;
+        this.series = footer < HEADER_BYTES ? 0 : map.getInt(footer);
+        this.directory = footer < HEADER_BYTES ? 0 : map.getInt(footer + 4);
+    }
+
+    /** Maps a file; empty if its header, directory or footer is damaged. */
+    static Optional<SampleBlock> open(BlockName name, Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            if (channel.size() > Integer.MAX_VALUE) {
+                return Optional.empty();
+            }
+            MappedByteBuffer map = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
+            map.order(ByteOrder.LITTLE_ENDIAN);
+            SampleBlock block = new SampleBlock(name, file, map);
+            if (block.hasSoundFrame()) {
+                return Optional.of(block);
+            }
+            block.unmap();
+            return Optional.empty();
+        }
+    }
+
+    private boolean hasSoundFrame() {
+        int footer = map.capacity() - BlockWriter.FOOTER_BYTES;
+        long entries = (long) series * BlockWriter.ENTRY_BYTES;
+        if (series < 0
+                || directory < HEADER_BYTES
+                || directory + entries != footer
+                || map.getInt(0) != BlockWriter.MAGIC
+                || map.getInt(footer + 12) != BlockWriter.MAGIC) {
+            return false;
+        }
+        byte[] all = new byte[(int) entries];
+        map.get(directory, all);
+        return Hashes.crc32c(all, 0, all.length) == map.getInt(footer + 8);
+    }
+
+    /** Whether a reader has found the samples of a series damaged. */
+    boolean isDamaged() {
+        return isDamaged.get();
+    }
+
+    BlockName name() {
+        return name;
+    }
+
+    Path file() {
+        return file;
+    }
+
+    long length() {
+        return map.capacity();
+    }
+
+    /** Passes the series ids to {@code reader} in ascending order. */
+    void series(IntConsumer reader) {
+        for (int i = 0; i < series; i++) {
+            reader.accept(id(i));
+        }
+    }
+
+    /** The highest series id; 0 if the block is empty. */
+    int lastSeries() {
+        return series == 0 ? 0 : id(series - 1);
+    }
+
+    /** The chunks of a series with the slack that readers need; none if they are damaged. */
+    byte[] chunks(int wanted) {
+        int low = 0;
+        int high = series - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            int id = id(middle);
+            if (id == wanted) {
+                return region(middle);
+            }
+            if (id < wanted) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return new byte[Bits.SLACK];
+    }
+
+    /** Appends the samples of a series within a range of time and charges {@code budget}. */
+    void read(int id, long fromMillis, long toMillis, SampleBudget budget, SampleList into) {
+        byte[] chunks = chunks(id);
+        for (int at = 0; at < chunks.length - Bits.SLACK; ) {
+            Chunk.Head head = Chunk.Head.read(chunks, at);
+            budget.take(Chunk.readWithin(chunks, head, fromMillis, toMillis, into));
+            at = head.end();
+        }
+    }
+
+    /**
+     * Releases the mapping; no thread may read the block afterwards. A deleted file keeps its disk
+     * space while it is mapped, and the garbage collector may take days to release it.
+     */
+    void unmap() {
+        try {
+            Class<?> unsafe = Class.forName("sun.misc.Unsafe");
+            Field instance = unsafe.getDeclaredField("theUnsafe");
+            instance.setAccessible(true);
+            unsafe.getMethod("invokeCleaner", ByteBuffer.class).invoke(instance.get(null), map);
+        } catch (ReflectiveOperationException unsupported) {
+            LOG.debug("{} stays mapped until it is collected", file, unsupported);
+        }
+    }
+
+    private int id(int index) {
+        return map.getInt(directory + index * BlockWriter.ENTRY_BYTES);
+    }
+
+    private byte[] region(int index) {
+        int entry = directory + index * BlockWriter.ENTRY_BYTES + Integer.BYTES;
+        int start = map.getInt(entry);
+        int end = index + 1 < series ? map.getInt(entry + BlockWriter.ENTRY_BYTES) : directory;
+        int length = end - start - Integer.BYTES;
+        if (start >= HEADER_BYTES && length >= 0 && end <= directory) {
+            byte[] bytes = new byte[length + Bits.SLACK];
+            map.get(start + Integer.BYTES, bytes, 0, length);
+            if (Hashes.crc32c(bytes, 0, length) == map.getInt(start)) {
+                return bytes;
+            }
+        }
+        if (!isDamaged.getAndSet(true)) {
+            LOG.error("{} is damaged: queries leave out the series that fail their checksum", file);
+        }
+        return new byte[Bits.SLACK];
+    }
+}

@@ -1,0 +1,224 @@
+package io.windlass.metrics.tsdb;
+
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.Series;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.stream.IntStream;
+
+/**
+ * A growing list of samples of one series. Not thread-safe.
+ *
+ * <p>A sample that {@link Downsampling} has left may stand for those that are gone: then each
+ * sample has a count and a sum, and those of all are as they were.
+ */
+final class SampleList {
+    private static final double[] NONE = {};
+
+    private long[] times;
+    private double[] values;
+    private double[] counts = NONE;
+    private double[] sums = NONE;
+    private boolean hasTotals;
+    private int size;
+
+    SampleList(int capacity) {
+        this.times = new long[capacity];
+        this.values = new double[capacity];
+    }
+
+    int size() {
+        return size;
+    }
+
+    long time(int index) {
+        return times[index];
+    }
+
+    double value(int index) {
+        return values[index];
+    }
+
+    /** Whether the list has rollup counts and sums. */
+    boolean hasTotals() {
+        return hasTotals;
+    }
+
+    /** The number of raw samples that a sample represents; 0 for a stale marker. */
+    double count(int index) {
+        return hasTotals ? counts[index] : Series.isStale(values[index]) ? 0 : 1;
+    }
+
+    /** The sum of the raw samples that a sample represents. */
+    double sum(int index) {
+        return hasTotals ? sums[index] : Series.isStale(values[index]) ? 0 : values[index];
+    }
+
+    void clear() {
+        size = 0;
+        hasTotals = false;
+    }
+
+    void add(long time, double value) {
+        if (size == times.length) {
+            grow(size + 1);
+        }
+        times[size] = time;
+        values[size] = value;
+        if (hasTotals) {
+            boolean isEnd = Series.isStale(value);
+            counts[size] = isEnd ? 0 : 1;
+            sums[size] = isEnd ? 0 : value;
+        }
+        size++;
+    }
+
+    /** Adds a rollup sample. */
+    void add(long time, double value, double count, double sum) {
+        giveTotals();
+        add(time, value);
+        total(size - 1, count, sum);
+    }
+
+    /** Sets the rollup count and sum of a sample. */
+    void total(int index, double count, double sum) {
+        giveTotals();
+        counts[index] = count;
+        sums[index] = sum;
+    }
+
+    private void giveTotals() {
+        if (!hasTotals) {
+            double[] ones = new double[times.length];
+            double[] same = new double[times.length];
+            for (int i = 0; i < size; i++) {
+                ones[i] = count(i);
+                same[i] = sum(i);
+            }
+            counts = ones;
+            sums = same;
+            hasTotals = true;
+        }
+    }
+
+    void addAll(SampleList other) {
+        if (other.hasTotals) {
+            giveTotals();
+        }
+        grow(size + other.size);
+        System.arraycopy(other.times, 0, times, size, other.size);
+        System.arraycopy(other.values, 0, values, size, other.size);
+        for (int i = 0; hasTotals && i < other.size; i++) {
+            counts[size + i] = other.count(i);
+            sums[size + i] = other.sum(i);
+        }
+        size += other.size;
+    }
+
+    /** Removes the samples behind {@code start} that lie outside a range of time. */
+    void keepWithin(int start, long fromMillis, long toMillis) {
+        int kept = start;
+        for (int i = start; i < size; i++) {
+            if (times[i] >= fromMillis && times[i] <= toMillis) {
+                move(i, kept++);
+            }
+        }
+        size = kept;
+    }
+
+    /** Removes the samples behind {@code start} that lie in a range of time. */
+    void removeWithin(int start, long fromMillis, long toMillis) {
+        int kept = start;
+        for (int i = start; i < size; i++) {
+            if (times[i] < fromMillis || times[i] > toMillis) {
+                move(i, kept++);
+            }
+        }
+        size = kept;
+    }
+
+    private void move(int from, int to) {
+        times[to] = times[from];
+        values[to] = values[from];
+        if (hasTotals) {
+            counts[to] = counts[from];
+            sums[to] = sums[from];
+        }
+    }
+
+    /** Sorts them by time; of several with the same time the one that was added first stays. */
+    void order() {
+        if (isOrdered()) {
+            return;
+        }
+        Integer[] order = IntStream.range(0, size).boxed().toArray(Integer[]::new);
+        Arrays.sort(order, Comparator.comparingLong(index -> times[index]));
+        SampleList sorted = new SampleList(size);
+        if (hasTotals) {
+            sorted.giveTotals();
+        }
+        for (int index : order) {
+            if (sorted.size == 0 || sorted.times[sorted.size - 1] != times[index]) {
+                sorted.add(times[index], values[index]);
+                if (hasTotals) {
+                    sorted.total(sorted.size - 1, counts[index], sums[index]);
+                }
+            }
+        }
+        times = sorted.times;
+        values = sorted.values;
+        counts = sorted.counts;
+        sums = sorted.sums;
+        size = sorted.size;
+    }
+
+    /**
+     * Spreads the count and sum of each rollup over its samples, so that a range that covers a part
+     * of the interval gets its share.
+     */
+    void share() {
+        int first = 0;
+        int sharers = 0;
+        for (int i = 0; hasTotals && i < size; i++) {
+            sharers += Series.isStale(values[i]) ? 0 : 1;
+            if (counts[i] > 0 && sharers > 0) {
+                double count = counts[i] / sharers;
+                double sum = sums[i] / sharers;
+                for (int j = first; j <= i; j++) {
+                    boolean isEnd = Series.isStale(values[j]);
+                    total(j, isEnd ? 0 : count, isEnd ? 0 : sum);
+                }
+                first = i + 1;
+                sharers = 0;
+            }
+        }
+    }
+
+    Series toSeries(Labels labels) {
+        Series series = new Series(labels, Arrays.copyOf(times, size), Arrays.copyOf(values, size));
+        return hasTotals
+                ? series.with(Arrays.copyOf(counts, size), Arrays.copyOf(sums, size))
+                : series;
+    }
+
+    private boolean isOrdered() {
+        for (int i = 1; i < size; i++) {
+            if (times[i] <= times[i - 1]) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void grow(int least) {
+        if (least > times.length) {
+            int capacity = Math.max(least, times.length + (times.length >> 1) + 4);
+            times = Arrays.copyOf(times, capacity);
+            values = Arrays.copyOf(values, capacity);
+            if (hasTotals) {
+                counts = Arrays.copyOf(counts, capacity);
+                sums = Arrays.copyOf(sums, capacity);
+            }
+        }
+    }
+}

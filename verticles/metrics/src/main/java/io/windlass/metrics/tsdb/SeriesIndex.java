@@ -1,0 +1,269 @@
+package io.windlass.metrics.tsdb;
+
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.Matcher;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The series of a store, found by their labels. Any thread: a series that is known is found without
+ * a lock.
+ */
+final class SeriesIndex {
+    /** The memory that the labels of a series may take on average. */
+    private static final long SERIES_BYTES = 1 << 10;
+
+    /** The memory of a label beside its text: three references. */
+    private static final int LABEL_BYTES = 16;
+
+    /** The memory of a distinct label value beside its text: strings, a map entry and a list. */
+    private static final int VALUE_BYTES = 192;
+
+    private static final long BYTES_MIN = 1 << 20;
+
+    private final Map<SeriesKey, StoredSeries> byKey = new ConcurrentHashMap<>();
+
+    /** The series of each value of each label, the oldest first. */
+    private final Map<String, Map<String, List<StoredSeries>>> byLabel = new TreeMap<>();
+
+    private final ReadWriteLock lock = new ReentrantReadWriteLock();
+    private final int seriesMax;
+    private final long bytesMax;
+    private long bytes;
+    private int nextId = 1;
+
+    /** An empty index with a limit. */
+    SeriesIndex(int seriesMax) {
+        this.seriesMax = seriesMax;
+        long heapShare = Runtime.getRuntime().maxMemory() / 4;
+        this.bytesMax = Math.max(BYTES_MIN, Math.min(heapShare, seriesMax * SERIES_BYTES));
+    }
+
+    /** The number of series that have a value. */
+    record Count(String value, int series) {}
+
+    int size() {
+        return byKey.size();
+    }
+
+    int seriesMax() {
+        return seriesMax;
+    }
+
+    Optional<StoredSeries> find(SeriesKey key) {
+        return Optional.ofNullable(byKey.get(key));
+    }
+
+    /**
+     * Finds or creates a series; empty if the tenant is at its limit.
+     *
+     * @throws WireException if its labels are too long
+     */
+    Optional<StoredSeries> make(Labels labels) {
+        SeriesKey key = SeriesKey.of(labels);
+        key.checkLength();
+        lock.writeLock().lock();
+        try {
+            StoredSeries known = byKey.get(key);
+            if (known == null && byKey.size() < seriesMax && bytes < bytesMax) {
+                known = add(nextId, key, labels);
+            }
+            return Optional.ofNullable(known);
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    /** Restores a series from the series file. */
+    StoredSeries restore(int id, Labels labels) {
+        return add(id, SeriesKey.of(labels), labels);
+    }
+
+    /** Reserves all ids up to {@code id}, which stored samples may still use. */
+    void spare(int id) {
+        nextId = Math.max(nextId, id + 1);
+    }
+
+    private StoredSeries add(int id, SeriesKey key, Labels labels) {
+        spare(id);
+        Labels shared = shared(labels);
+        StoredSeries series = new StoredSeries(id, key, shared);
+        for (int i = 0; i < shared.size(); i++) {
+            List<StoredSeries> postings =
+                    byLabel.computeIfAbsent(shared.name(i), name -> new HashMap<>())
+                            .computeIfAbsent(shared.value(i), value -> new ArrayList<>(1));
+            bytes += postings.isEmpty() ? bytesOf(shared.name(i), shared.value(i)) : 0;
+            postings.add(series);
+        }
+        bytes += bytesOf(series);
+        byKey.put(key, series);
+        return series;
+    }
+
+    /** Interns the names and values of {@code labels}, which repeat across series. */
+    private Labels shared(Labels labels) {
+        String[] pairs = new String[2 * labels.size()];
+        for (int i = 0; i < labels.size(); i++) {
+            pairs[2 * i] = labels.name(i);
+            pairs[2 * i + 1] = labels.value(i);
+            List<StoredSeries> others =
+                    byLabel.getOrDefault(labels.name(i), Map.of()).get(labels.value(i));
+            if (others != null) {
+                Labels known = others.get(0).labels;
+                for (int j = 0; j < known.size(); j++) {
+                    if (known.name(j).equals(labels.name(i))) {
+                        pairs[2 * i] = known.name(j);
+                        pairs[2 * i + 1] = known.value(j);
+                    }
+                }
+            }
+        }
+        return Labels.of(pairs);
+    }
+
+    private static long bytesOf(StoredSeries series) {
+        return series.key.length() + (long) LABEL_BYTES * series.labels.size();
+    }
+
+    private static long bytesOf(String name, String value) {
+        return (long) VALUE_BYTES + name.length() + value.length();
+    }
+
+    /** Removes series in one pass over the index, and marks them as gone. */
+    void remove(Collection<StoredSeries> gone) {
+        lock.writeLock().lock();
+        try {
+            for (StoredSeries series : gone) {
+                series.isGone = true;
+                byKey.remove(series.key, series);
+                bytes -= bytesOf(series);
+            }
+            byLabel.forEach(this::removeGone);
+            byLabel.values().removeIf(Map::isEmpty);
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    private void removeGone(String name, Map<String, List<StoredSeries>> values) {
+        values.forEach(
+                (value, postings) -> {
+                    postings.removeIf(series -> series.isGone);
+                    bytes -= postings.isEmpty() ? bytesOf(name, value) : 0;
+                });
+        values.values().removeIf(List::isEmpty);
+    }
+
+    /** All series by their numbers. */
+    Map<Integer, StoredSeries> byId() {
+        Map<Integer, StoredSeries> byId = new HashMap<>();
+        byKey.values().forEach(series -> byId.put(series.id, series));
+        return byId;
+    }
+
+    List<StoredSeries> all() {
+        List<StoredSeries> all = new ArrayList<>(byKey.values());
+        all.sort(Comparator.comparingInt(series -> series.id));
+        return all;
+    }
+
+    /**
+     * The series that pass all matchers. Regular expressions are tried outside of the lock, so that
+     * a slow one holds up nobody who makes a series.
+     */
+    List<StoredSeries> select(List<Matcher> matchers) {
+        Optional<Matcher> narrowest =
+                reading(
+                        () ->
+                                matchers.stream()
+                                        .filter(matcher -> !matcher.matches(""))
+                                        .min(Comparator.comparingInt(this::guess)));
+        List<Predicate<Labels>> rest = new ArrayList<>();
+        matchers.stream()
+                .filter(matcher -> !narrowest.equals(Optional.of(matcher)))
+                .forEach(matcher -> rest.add(remembering(matcher)));
+        List<StoredSeries> found = new ArrayList<>();
+        for (StoredSeries series : narrowest.map(this::with).orElseGet(this::all)) {
+            if (rest.stream().allMatch(matcher -> matcher.test(series.labels))) {
+                found.add(series);
+            }
+        }
+        return found;
+    }
+
+    private <T> T reading(Supplier<T> work) {
+        lock.readLock().lock();
+        try {
+            return work.get();
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    /** A cheap upper bound of the series that {@code matcher} selects. */
+    private int guess(Matcher matcher) {
+        Map<String, List<StoredSeries>> values = byLabel.getOrDefault(matcher.name(), Map.of());
+        return matcher.kind() == Matcher.Kind.EQUAL
+                ? values.getOrDefault(matcher.value(), List.of()).size()
+                : byKey.size();
+    }
+
+    /** The series whose label has a value that passes. */
+    private List<StoredSeries> with(Matcher matcher) {
+        String name = matcher.name();
+        if (matcher.kind() == Matcher.Kind.EQUAL) {
+            return with(name, List.of(matcher.value()));
+        }
+        List<String> values =
+                reading(() -> List.copyOf(byLabel.getOrDefault(name, Map.of()).keySet()));
+        return with(name, values.stream().filter(matcher::matches).toList());
+    }
+
+    private List<StoredSeries> with(String name, List<String> values) {
+        return reading(
+                () -> {
+                    List<StoredSeries> found = new ArrayList<>();
+                    Map<String, List<StoredSeries>> known = byLabel.getOrDefault(name, Map.of());
+                    values.forEach(value -> found.addAll(known.getOrDefault(value, List.of())));
+                    return found;
+                });
+    }
+
+    /** Looks at each value once: a regular expression takes longer than a look-up. */
+    private static Predicate<Labels> remembering(Matcher matcher) {
+        if (matcher.kind() == Matcher.Kind.EQUAL) {
+            return matcher::matches;
+        }
+        Map<String, Boolean> known = new HashMap<>();
+        return labels -> known.computeIfAbsent(labels.get(matcher.name()), matcher::matches);
+    }
+
+    /** The names of all labels, in order. */
+    List<String> names() {
+        return reading(() -> List.copyOf(byLabel.keySet()));
+    }
+
+    /** The values of a label, those of most series first. */
+    List<Count> values(String name) {
+        List<Count> counts = new ArrayList<>();
+        reading(
+                () -> {
+                    byLabel.getOrDefault(name, Map.of())
+                            .forEach((value, all) -> counts.add(new Count(value, all.size())));
+                    return counts;
+                });
+        counts.sort(Comparator.comparingInt(Count::series).reversed().thenComparing(Count::value));
+        return counts;
+    }
+}

@@ -1,0 +1,91 @@
+package io.windlass.metrics.tsdb;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Syncs the log every second and maintains the blocks. Each task has its own thread, so that
+ * compaction does not delay the log.
+ */
+public final class StoreRun {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreRun.class);
+    private static final int OWN_TENANT = 0;
+    private static final long WRITE_MILLIS = 1_000;
+    private static final long KEEP_MILLIS = 10_000;
+
+    /** Vert.x warns of work that takes longer. */
+    private static final int KEEP_HOURS_MAX = 1;
+
+    private final Vertx vertx;
+    private final SampleStores stores;
+    private final WorkerExecutor writer;
+    private final WorkerExecutor keeper;
+    private final AtomicBoolean isKeeping = new AtomicBoolean();
+    private volatile boolean hasFailed;
+    private volatile List<Long> timers = List.of();
+
+    public StoreRun(Vertx vertx, SampleStores stores) {
+        this.vertx = vertx;
+        this.stores = stores;
+        this.writer = vertx.createSharedWorkerExecutor("samples-log", 1);
+        this.keeper =
+                vertx.createSharedWorkerExecutor(
+                        "samples-files", 1, KEEP_HOURS_MAX, TimeUnit.HOURS);
+    }
+
+    public void start() {
+        timers =
+                List.of(
+                        vertx.setPeriodic(WRITE_MILLIS, timer -> write()),
+                        vertx.setPeriodic(KEEP_MILLIS, timer -> keep()));
+    }
+
+    private void write() {
+        writer.executeBlocking(
+                        () -> {
+                            // Opens the node's own store, so that a failure is logged.
+                            stores.of(OWN_TENANT);
+                            stores.write();
+                            hasFailed = false;
+                            return null;
+                        })
+                .onFailure(this::failed);
+    }
+
+    private void keep() {
+        if (isKeeping.compareAndSet(false, true)) {
+            keeper.executeBlocking(
+                            () -> {
+                                stores.maintain();
+                                return null;
+                            })
+                    .onFailure(this::failed)
+                    .onComplete(done -> isKeeping.set(false));
+        }
+    }
+
+    private void failed(Throwable problem) {
+        if (!hasFailed) {
+            hasFailed = true;
+            LOG.error("samples cannot be written: {}", problem.toString());
+        }
+    }
+
+    /** Flushes and closes the files. */
+    public Future<Void> stop() {
+        timers.forEach(vertx::cancelTimer);
+        return writer.<Void>executeBlocking(
+                        () -> {
+                            stores.close();
+                            return null;
+                        })
+                .transform(done -> writer.close())
+                .transform(done -> keeper.close());
+    }
+}

@@ -1,0 +1,147 @@
+package io.windlass.metrics.tsdb;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The message of remote_write 1.0, in which samples go from one program to another.
+ *
+ * <pre>
+ *   request    1: series | 3: metadata
+ *   series     1: labels | 2: samples | 3: exemplars, not kept | 4: native histograms
+ *   sample     1: value f64 | 2: time in milliseconds
+ * </pre>
+ *
+ * <p>It is read by hand: a class for each label and sample, as generated code makes them, costs
+ * more than all else that is done with a sample.
+ */
+public final class WriteRequest {
+    static final int SERIES = 0x0A;
+    static final int SAMPLE = 0x12;
+    static final int VALUE = 0x09;
+    static final int TIME = 0x10;
+
+    /** The size at which a new message begins. */
+    static final int MESSAGE_BYTES = 2 << 20;
+
+    private static final int METADATA = 0x1A;
+    private static final int SYMBOL = 0x22;
+    private static final int SERIES_2 = 0x2A;
+    private static final int LABEL = 0x0A;
+    private static final int HISTOGRAM = 0x22;
+
+    private WriteRequest() {}
+
+    /**
+     * Reads the samples of a message into a batch.
+     *
+     * @param metadata takes the descriptions of metrics
+     * @throws WireException if the message is malformed
+     */
+    public static void read(byte[] message, SampleBatch batch, Consumer<WireReader> metadata) {
+        WireReader in = new WireReader(message, 0, message.length);
+        while (in.hasNext()) {
+            int tag = in.tag();
+            if (tag == SERIES) {
+                series(message, in.message(), batch);
+            } else if (tag == METADATA) {
+                metadata.accept(in.message());
+            } else if (tag == SYMBOL || tag == SERIES_2) {
+                throw new WireException("this is remote_write 2.0: have the sender use 1.0");
+            } else {
+                in.skip(tag);
+            }
+        }
+    }
+
+    private static void series(byte[] message, WireReader in, SampleBatch batch) {
+        int labels = in.position();
+        int end = labels;
+        int tag = 0;
+        while (in.hasNext()) {
+            tag = in.tag();
+            if (tag != LABEL) {
+                break;
+            }
+            in.skip(tag);
+            end = in.position();
+        }
+        if (end == labels) {
+            throw new WireException("a series has no labels in front of its samples");
+        }
+        batch.series(message, labels, end - labels);
+        boolean hasMore = tag != LABEL;
+        while (hasMore) {
+            if (tag == LABEL) {
+                throw new WireException("a series has labels behind its samples");
+            } else if (tag == SAMPLE) {
+                sample(in.message(), batch);
+            } else if (tag == HISTOGRAM) {
+                HistogramWire.read(in.message(), batch);
+            } else {
+                in.skip(tag);
+            }
+            hasMore = in.hasNext();
+            tag = hasMore ? in.tag() : tag;
+        }
+    }
+
+    private static void sample(WireReader in, SampleBatch batch) {
+        double value = 0;
+        long time = 0;
+        while (in.hasNext()) {
+            int tag = in.tag();
+            if (tag == VALUE) {
+                value = in.fixedDouble();
+            } else if (tag == TIME) {
+                time = in.varint();
+            } else {
+                in.skip(tag);
+            }
+        }
+        batch.add(time, value);
+    }
+
+    /** An encoded message and its number of samples. */
+    public record Part(byte[] message, int samples) {}
+
+    /** The samples of a batch as messages of a few megabytes at most. */
+    public static List<Part> write(SampleBatch batch) {
+        return write(batch, true);
+    }
+
+    /** The same without native histograms, whose parts only a Windlass can put together. */
+    public static List<Part> writeNumbers(SampleBatch batch) {
+        return write(batch, false);
+    }
+
+    private static List<Part> write(SampleBatch batch, boolean hasParts) {
+        List<Part> messages = new ArrayList<>();
+        WriteRequestBuilder writer = new WriteRequestBuilder();
+        Optional<StoredSeries> last = Optional.empty();
+        int samples = 0;
+        for (int i = 0; i < batch.size(); i++) {
+            StoredSeries series = batch.series(i);
+            if (series.isPart && !hasParts) {
+                continue;
+            }
+            if (writer.length() > MESSAGE_BYTES) {
+                messages.add(new Part(writer.finish(), samples));
+                last = Optional.empty();
+                samples = 0;
+            }
+            if (last.isEmpty() || last.get() != series) {
+                writer.series(series);
+                last = Optional.of(series);
+            }
+            writer.sample(batch.time(i), batch.value(i));
+            samples++;
+        }
+        if (samples > 0) {
+            messages.add(new Part(writer.finish(), samples));
+        }
+        return messages;
+    }
+}

@@ -1,0 +1,350 @@
+package io.windlass.metrics.alerting;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.kernel.effect.HttpCall;
+import io.windlass.metrics.alerting.Entries.Kind;
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.Series;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class AlertingTest {
+
+    private static final String DISK =
+            """
+            name: disk
+            interval: 10s
+            rules:
+              - alert: DiskFull
+                expr: disk_used > 0.9
+                for: 1m
+                keep_firing_for: 30s
+                labels: {severity: page}
+                annotations:
+                  summary: "{{ $labels.host }} is {{ $value | humanizePercentage }} full"
+              - record: host:disk_used:max
+                expr: max by (host) (disk_used)
+            """;
+
+    private final Watched watched = new Watched();
+
+    @BeforeEach
+    void setUp() {
+        watched.rules(DISK);
+        watched.put(Kind.RECEIVER, "oncall", "{\"email\":{\"to\":[\"ops@example.org\"]}}");
+        watched.put(
+                Kind.ROUTE,
+                "pages",
+                "{\"receiver\":\"oncall\",\"group_by\":[\"host\"],\"repeat_hours\":0.5}");
+    }
+
+    private void disk(String host, double used) {
+        watched.set(used, "__name__", "disk_used", "host", host);
+    }
+
+    @Test
+    void anAlertIsPendingThenFiresAndEnds() {
+        disk("a", 0.95);
+        watched.pass(20);
+        assertEquals(List.of("DiskFull PENDING"), watched.states());
+
+        watched.pass(60);
+        assertEquals(List.of("DiskFull FIRING"), watched.states());
+
+        disk("a", 0.5);
+        watched.pass(20);
+        assertEquals(List.of("DiskFull FIRING"), watched.states());
+        watched.pass(30);
+        assertEquals(List.of("DiskFull RESOLVED"), watched.states());
+        watched.pass(1_000);
+        assertEquals(List.of(), watched.states());
+    }
+
+    @Test
+    void aShortPeakIsNoAlert() {
+        disk("a", 0.95);
+        watched.pass(40);
+        disk("a", 0.5);
+        watched.pass(200);
+
+        assertEquals(List.of(), watched.states());
+        assertEquals(List.of(), watched.told());
+    }
+
+    @Test
+    void webhooksAreToldOfEachBeginAndEndOnce() {
+        disk("a", 0.95);
+        watched.pass(200);
+        watched.restart();
+        watched.pass(100);
+        disk("a", 0.5);
+        watched.pass(200);
+        disk("a", 0.95);
+        watched.pass(100);
+
+        List<String> told = watched.events.stream().map(Notification::to).toList();
+        assertEquals(List.of("alert.firing", "alert.resolved", "alert.firing"), told);
+        assertEquals(3, watched.events.stream().map(Notification::id).distinct().count());
+        JsonNode data = Json.tree(watched.events.get(1).body());
+        assertEquals("DiskFull", data.path("alert").asText());
+        assertEquals("a", data.at("/labels/host").asText());
+        assertTrue(data.has("ended_at"));
+    }
+
+    @Test
+    void eachGroupIsToldOnceUntilItIsRepeated() {
+        disk("a", 0.95);
+        disk("b", 0.99);
+        watched.pass(1_500);
+        assertEquals(
+                List.of("ops@example.org: [FIRING:1] a", "ops@example.org: [FIRING:1] b"),
+                watched.told());
+        assertTrue(watched.messages.get(0).body().contains("summary: a is 95% full"));
+
+        watched.pass(1_000);
+        assertEquals(4, watched.told().size());
+
+        disk("a", 0.5);
+        watched.pass(120);
+        assertEquals("ops@example.org: [RESOLVED] a", watched.told().get(4));
+    }
+
+    @Test
+    void aSilenceKeepsAnAlertQuiet() {
+        String wish =
+                """
+                {"matchers":[{"name":"host","value":"a|c","isRegex":true}],
+                 "endsAt":"2100-01-01T00:00:00Z","createdBy":"ann","comment":"new disk"}
+                """;
+        Silence silence = Silence.parse(wish, "s1", watched.now());
+        watched.put(Kind.SILENCE, "s1", Json.write(silence));
+        disk("a", 0.95);
+        disk("b", 0.95);
+        watched.pass(300);
+
+        assertEquals(List.of("ops@example.org: [FIRING:1] b"), watched.told());
+    }
+
+    @Test
+    void anAlertInhibitsOthersThatShareItsLabels() {
+        watched.put(
+                Kind.INHIBITION,
+                "power",
+                "{\"source\":{\"alertname\":\"DiskFull\"},\"target\":{\"kind\":\"slow\"},"
+                        + "\"equal\":[\"host\"]}");
+        watched.rules(
+                """
+                groups:
+                  - name: slow
+                    interval: 5s
+                    rules:
+                      - {alert: Slow, expr: disk_used > 0.1, labels: {kind: slow}}
+                """);
+        disk("a", 0.95);
+        disk("b", 0.5);
+        watched.pass(10);
+        Alert first = watched.board().alerts.values().iterator().next();
+        assertEquals(List.of(), new Muting(watched.board(), watched.now()).inhibitedBy(first));
+
+        watched.pass(100);
+
+        Muting muting = new Muting(watched.board(), watched.now());
+        for (Alert alert : watched.board().alerts.values()) {
+            boolean isQuiet =
+                    alert.labels().get("alertname").equals("Slow")
+                            && alert.labels().get("host").equals("a");
+            assertEquals(isQuiet, muting.isMuted(alert), alert.toString());
+        }
+    }
+
+    @Test
+    void recordingRulesWriteSamples() {
+        disk("a", 0.25);
+        watched.pass(10);
+
+        Labels labels = Labels.of("__name__", "host:disk_used:max", "host", "a");
+        assertEquals(Map.of(labels, 0.25), watched.recorded);
+    }
+
+    @Test
+    void aWebhookGetsVersionFourAndPhonesRingOneAfterAnother() {
+        watched.put(
+                Kind.RECEIVER,
+                "oncall",
+                "{\"webhook\":{\"url\":\"http://127.0.0.1:9/\"},"
+                        + "\"phone\":{\"to\":[\"+15551\",\"+15552\"],\"escalate_minutes\":2}}");
+        disk("a", 0.95);
+        watched.pass(120);
+
+        JsonNode body = Json.tree(watched.messages.get(0).body());
+        assertEquals("4", body.path("version").asText());
+        assertEquals("firing", body.path("status").asText());
+        assertEquals("a", body.path("alerts").get(0).path("labels").path("host").asText());
+        assertEquals("Alert. a is 95% full.", watched.messages.get(1).body());
+        assertEquals(120_000, watched.messages.get(2).nextAt() - watched.messages.get(1).nextAt());
+    }
+
+    @Test
+    void anEscalationEndsWithTheAlert() {
+        watched.put(Kind.RECEIVER, "oncall", "{\"phone\":{\"to\":[\"+15551\",\"+15552\"]}}");
+        disk("a", 0.95);
+        watched.pass(120);
+        Notification second = watched.messages.get(1);
+        AlertRounds.endEscalations(watched.board(), second.nextAt());
+        assertTrue(watched.board().messages.containsKey(second.id()));
+
+        disk("a", 0.5);
+        watched.pass(60);
+        AlertRounds.endEscalations(watched.board(), second.nextAt());
+        assertFalse(watched.board().messages.containsKey(second.id()));
+    }
+
+    @Test
+    void rulesThatCouldNotWorkAreRefusedWithTheirPlace() {
+        assertRefused(
+                "{name: x, rules: [{alert: A, expr: 'sum('}]}", "group \"x\", rule 1: could not");
+        assertRefused("{name: x, rules: [{expr: up}]}", "one of 'record' or 'alert' must be set");
+        assertRefused("{name: x, rules: [{alert: A, expr: up, fro: 5m}]}", "field fro not found");
+        assertRefused("{name: x, rules: []}", "has no rules");
+        assertRefused(
+                "{name: x, interval: soon, rules: [{alert: A, expr: up}]}", "group \"x\": not");
+        assertRefused("[", "line 1, column 2");
+        assertRefused(
+                "{name: x, rules: [{alert: A, expr: up, labels: {a: '{{ if }}'}}]}", "rule 1");
+    }
+
+    private static void assertRefused(String yaml, String words) {
+        AlertingException refusal =
+                assertThrows(AlertingException.class, () -> RuleFile.parse("f", yaml));
+        assertTrue(refusal.getMessage().contains(words), refusal.getMessage());
+    }
+
+    @Test
+    void rulesOfTheSameNameKeepTheirOwnAlerts() {
+        watched.rules(
+                """
+                name: disk
+                rules:
+                  - {alert: Full, expr: disk_used > 0.8, for: 1m, labels: {severity: warning}}
+                  - {alert: Full, expr: disk_used > 0.9, for: 1m, labels: {severity: page}}
+                """);
+        disk("a", 0.85);
+        watched.pass(100);
+        assertEquals(List.of("Full FIRING"), watched.states());
+    }
+
+    @Test
+    void ruleFilesAreReadAsPeopleSaveThem() {
+        String yaml =
+                """
+                name: x
+                query_offset: 1m
+                rules:
+                  - &base
+                    alert: A
+                    expr: &down up == 0
+                    labels: &team {team: db}
+                  - {alert: B, expr: *down, labels: *team}
+                  - <<: *base
+                    alert: C
+                """;
+        RuleGroup group = RuleFile.parse("f", "\uFEFF" + yaml.replace("\n", "\r\n")).get(0);
+
+        assertEquals(60_000, group.offsetMillis());
+        assertEquals(List.of("A", "B", "C"), group.rules().stream().map(Rule::alert).toList());
+        for (Rule rule : group.rules()) {
+            assertEquals("up == 0", rule.expr());
+            assertEquals(Map.of("team", "db"), rule.labels());
+        }
+        assertEquals(
+                1,
+                RuleFile.parse("f", "{\n\t\"rules\": [{\"alert\":\"A\",\"expr\":\"up\"}]}").size());
+    }
+
+    @Test
+    void aliasesThatMultiplyAreRefused() {
+        StringBuilder yaml = new StringBuilder("a0: &a0 [x, x]\n");
+        for (int i = 1; i < 40; i++) {
+            yaml.append("a%1$d: &a%1$d [*a%2$d, *a%2$d]\n".formatted(i, i - 1));
+        }
+        assertRefused(yaml.toString(), "not valid YAML");
+    }
+
+    @Test
+    void aRuleWithTooManyAlertsFailsAlone() {
+        for (int i = 0; i <= AlertState.ENTRIES_MAX; i++) {
+            disk("h" + i, 0.95);
+        }
+        assertThrows(QueryException.class, () -> watched.pass(10));
+        assertEquals(List.of(), watched.board().changes());
+    }
+
+    @Test
+    void aMessageAboutALongAlertFitsTheLog() {
+        watched.put(Kind.RECEIVER, "oncall", "{\"webhook\":{\"url\":\"http://127.0.0.1:9/\"}}");
+        watched.rules(DISK.replace("full\"", "x".repeat(11_000) + "\""));
+        disk("a", 0.95);
+        watched.pass(120);
+        assertTrue(AlertState.fits(watched.messages.get(0)));
+    }
+
+    @Test
+    void aSilenceNeedsAnOwnerAndAReason() {
+        String wish =
+                """
+                {"matchers":[{"name":"a","value":"b"}],"endsAt":"2100-01-01T00:00:00Z"}
+                """;
+        assertThrows(AlertingException.class, () -> Silence.parse(wish, "s1", watched.now()));
+    }
+
+    @Test
+    void seriesThatARuleNoLongerWritesAreStale() {
+        List<Boolean> stale = new ArrayList<>();
+        StaleMarkers markers =
+                new StaleMarkers(
+                        (time, samples) ->
+                                samples.values()
+                                        .forEach(value -> stale.add(Series.isStale(value))));
+        Map<Labels, Double> one = Map.of(Labels.of("host", "a"), 1.0);
+
+        markers.sink("rule").add(1, one);
+        markers.sink("rule").add(2, Map.of());
+        markers.sink("rule").add(3, one);
+        markers.retain(Set.of(), 4);
+
+        assertEquals(List.of(false, true, false, true), stale);
+    }
+
+    @Test
+    void anAlertmanagerGetsChangesAtOnceAndRepeatsEveryMinute() {
+        watched.put(Kind.RECEIVER, "oncall", "{\"alertmanager\":{\"url\":\"http://am:9093/\"}}");
+        List<Long> validMillis = new ArrayList<>();
+        AlertmanagerClient relay =
+                new AlertmanagerClient(
+                        (call, onResult) -> {
+                            HttpCall post = (HttpCall) call;
+                            assertEquals("http://am:9093/api/v2/alerts", post.url());
+                            String end =
+                                    Json.read(post.body(), JsonNode.class).at("/0/endsAt").asText();
+                            validMillis.add(Silence.millis(end) - watched.now());
+                        });
+
+        for (int second = 0; second < 180; second++) {
+            disk("a", second < 120 ? 0.95 : 0.5);
+            watched.pass(1);
+            relay.run(watched.board(), watched.now());
+        }
+
+        assertEquals(List.of(240_000L, 240_000L, 0L), validMillis);
+    }
+}

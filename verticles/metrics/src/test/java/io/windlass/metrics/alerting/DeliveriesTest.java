@@ -1,0 +1,158 @@
+package io.windlass.metrics.alerting;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.windlass.kernel.effect.HttpCall;
+import io.windlass.metrics.alerting.Entries.Change;
+import io.windlass.metrics.alerting.Entries.Kind;
+import io.windlass.metrics.alerting.Notification.Way;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Two nodes that share a log send each message once, unless its delivery was never logged. */
+class DeliveriesTest {
+    private static final long START = 1_800_000_000_000L;
+    private static final String URL = "http://127.0.0.1:9/";
+
+    private final Vertx vertx = Vertx.vertx();
+    private final FakeNode node = new FakeNode();
+    private final Entries entries = new Entries(node, vertx.getOrCreateContext());
+    private final Deliveries first = leader();
+    private final Deliveries second = leader();
+
+    @AfterEach
+    void close() {
+        vertx.close().await();
+    }
+
+    private Deliveries leader() {
+        NotifierSettings ways = new NotifierSettings("", 25, "", URL, "token", "+1000");
+        return new Deliveries(vertx, entries, new NotificationSender(vertx, node, ways));
+    }
+
+    private void log(String id, Way way, String to, String secret) {
+        Notification message =
+                new Notification(id, way, "", "ops", to, secret, "", "Full", 0, START, START);
+        entries.change(0, new Change(Kind.MESSAGE, id, Json.write(message)));
+    }
+
+    private AlertState board() {
+        return new AlertState(entries.load(0));
+    }
+
+    private void round(Deliveries leader, int seconds) {
+        long now = START + seconds * 1_000L;
+        leader.send(0, board(), now, now);
+    }
+
+    private void call() {
+        log("m1", Way.PHONE, "+1555", "");
+        round(first, 0);
+    }
+
+    @Test
+    void aNewLeaderWaitsForTheAttemptOfTheOldOne() {
+        call();
+        round(second, 9);
+        node.requests.get(0).answer(200);
+        round(second, 100);
+
+        assertEquals(1, node.requests.size());
+    }
+
+    @Test
+    void aReplacedLeaderSendsNothing() {
+        log("m1", Way.PHONE, "+1555", "");
+        AlertState stale = board();
+        round(second, 0);
+        first.send(0, stale, START, START);
+
+        assertEquals(1, node.requests.size());
+    }
+
+    @Test
+    void anAttemptOfANodeThatDiedIsRepeatedUnderItsId() {
+        call();
+        round(second, 10);
+
+        assertEquals(2, node.requests.size());
+        HttpCall again = node.requests.get(1).call();
+        assertEquals("m1", again.headers().get("Idempotency-Key"));
+        assertEquals("Bearer token", again.headers().get("Authorization"));
+        assertEquals(
+                Map.of("to", "+1555", "from", "+1000", "text", "Full"),
+                Json.texts(Json.tree(again.body())));
+    }
+
+    @Test
+    void aLateFailureDoesNotBringBackADeliveredMessage() {
+        call();
+        round(second, 10);
+        node.requests.get(1).answer(200);
+        node.requests.get(0).answer(504);
+
+        assertEquals(Set.of(), board().messages.keySet());
+    }
+
+    @Test
+    void aDeliveryIsLoggedOnceThereIsALeaderAgain() throws InterruptedException {
+        call();
+        node.isLeaderless = true;
+        node.requests.get(0).answer(200);
+        assertTrue(node.refusals.tryAcquire(30, TimeUnit.SECONDS));
+        node.isLeaderless = false;
+        round(first, 100);
+        first.drain().await();
+
+        assertEquals(1, node.requests.size());
+        assertEquals(Set.of(), board().messages.keySet());
+    }
+
+    @Test
+    void aStopWaitsForTheAttemptInFlight() {
+        call();
+        Future<Void> stopped = first.drain();
+        assertFalse(stopped.isComplete());
+        node.requests.get(0).answer(200);
+        stopped.await();
+
+        assertEquals(Set.of(), board().messages.keySet());
+    }
+
+    @Test
+    void failuresAreRetriedAfterGrowingPausesUntilTheReceiverRefuses() {
+        call();
+        for (int due : List.of(10, 30, 70)) {
+            int before = node.requests.size();
+            node.requests.get(before - 1).answer(503);
+            round(first, due - 1);
+            assertEquals(before, node.requests.size());
+            round(first, due);
+        }
+        node.requests.get(3).answer(400);
+
+        assertEquals(Set.of(), board().messages.keySet());
+    }
+
+    @Test
+    void manyWebhooksGoInOneRoundAndAreSigned() {
+        for (int i = 10; i < 60; i++) {
+            log("m" + i, Way.WEBHOOK, URL, "whsec_a2V5");
+        }
+        round(first, 0);
+
+        assertEquals(50, node.requests.size());
+        // printf m10.1800000000.Full | openssl dgst -sha256 -hmac key -binary | base64
+        assertEquals(
+                "v1,uu/0qnqkml2x51b4+APcJpvEp+kEuOXDpASjtiUf+7I=",
+                node.requests.get(0).call().headers().get("webhook-signature"));
+    }
+}

@@ -1,0 +1,158 @@
+package io.windlass.metrics.alerting;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.vertx.core.Vertx;
+import io.windlass.metrics.alerting.Entries.Kind;
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.SampleSource;
+import io.windlass.metrics.promql.Series;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class RulesApiTest {
+    private final Vertx vertx = Vertx.vertx();
+    private final AlertRounds rounds =
+            new AlertRounds(
+                    vertx,
+                    new FakeNode(),
+                    new History(),
+                    new NotifierSettings("", 25, "", "", "", ""));
+    private final PartsApi parts = new PartsApi(rounds);
+    private final RulesApi rules = new RulesApi(rounds);
+
+    /** One series with a sample a minute from 1970 on. It is 1 in minutes 2 and 10 to 19. */
+    private static final class History implements Samples {
+        @Override
+        public SampleSource of(int tenant) {
+            long[] times = LongStream.range(0, 60).map(minute -> minute * 60_000).toArray();
+            double[] values =
+                    LongStream.range(0, 60)
+                            .mapToDouble(at -> at == 2 || at / 10 == 1 ? 1 : 0)
+                            .toArray();
+            return (matchers, from, to, budget) ->
+                    List.of(new Series(Labels.of("host", "a"), times, values));
+        }
+
+        @Override
+        public void scrape(int tenant, Map<String, String> jobs) {}
+
+        @Override
+        public SampleSink sink(int tenant) {
+            return (time, samples) -> {};
+        }
+    }
+
+    @AfterEach
+    void close() {
+        vertx.close().await();
+    }
+
+    private static AlertRequest request(String name, String body) {
+        return new AlertRequest(0, name, any -> List.of(), body);
+    }
+
+    private static String group(String name, int count) {
+        String rule =
+                "{\"alert\":\"A\",\"expr\":\"up\",\"annotations\":{\"a\":\"%s\"}}"
+                        .formatted("🔥".repeat(470) + "\\\\");
+        return "{\"name\":\"%s\",\"rules\":[%s]}"
+                .formatted(name, (rule + ",").repeat(count - 1) + rule);
+    }
+
+    private Set<String> stored() {
+        return rounds.entries().load(0).of(Kind.RULES).keySet();
+    }
+
+    @Test
+    void longGroupsAreKeptWholeAndLeaveNothingBehind() {
+        String file = "{\"groups\":[%s,%s]}".formatted(group("a", 290), group("b/#1", 290));
+        assertEquals(Json.tree(file), Json.tree(parts.putRules(request("f", file)).json()));
+        assertEquals(
+                290, new AlertState(rounds.entries().load(0)).rules.get("f/b/#1").rules().size());
+
+        parts.putRules(request("f", group("a", 1)));
+        assertEquals(Set.of("f/a"), stored());
+
+        parts.putRules(request("f", file));
+        parts.removeRules(request("f", ""));
+        assertEquals(Set.of(), stored());
+    }
+
+    @Test
+    void eachGroupChangesInOneCommand() {
+        Map<String, String> groups = Map.of("f/a", group("a", 290), "f/b", group("b", 290));
+        assertEquals(
+                List.of(15, 15),
+                StoredRules.replace(Map.of(), "f", groups).stream().map(List::size).toList());
+    }
+
+    @Test
+    void aFileWithAGroupBeyondTheLimitChangesNothing() {
+        String file = "{\"groups\":[%s,%s]}".formatted(group("a", 1), group("b", 310));
+        AlertingException refusal =
+                assertThrows(AlertingException.class, () -> parts.putRules(request("f", file)));
+
+        assertTrue(refusal.getMessage().contains("f/b has more than 300000"), refusal.getMessage());
+        assertEquals(Set.of(), stored());
+    }
+
+    @Test
+    void emptyFilesAndGroupsAreTaken() {
+        parts.putRules(request("f", "groups: [{name: a, rules: []}, {name: b, rules: }]"));
+        assertEquals(List.of(), listed("type", ""));
+        assertEquals("{\"groups\":[]}", parts.putRules(request("f", "groups: []")).json());
+        assertEquals(Set.of(), stored());
+    }
+
+    @Test
+    void aStoredGroupWithAFaultyTemplateIsStillEvaluated() {
+        String group = "{rules: [{alert: A, expr: up, annotations: {a: '{{ reverse 1 }}'}}]}";
+        assertThrows(AlertingException.class, () -> parts.putRules(request("f", group)));
+
+        rounds.entries().change(0, new Entries.Change(Kind.RULES, "f/f", group));
+        assertEquals(List.of("f", "A"), listed("type", "alert"));
+    }
+
+    /** The names of the listed groups and rules. */
+    private List<String> listed(String parameter, String value) {
+        AlertRequest request =
+                new AlertRequest(
+                        0, "", name -> name.equals(parameter) ? List.of(value) : List.of(), "");
+        return Json.tree(rules.rules(request).json()).findValuesAsText("name");
+    }
+
+    @Test
+    void rulesAreFilteredAsPrometheusDoes() {
+        parts.putRules(
+                request("f", "{name: g, rules: [{alert: A, expr: up, labels: {team: db}}]}"));
+        parts.putRules(request("k", "{name: h, rules: [{record: r, expr: up}]}"));
+
+        assertEquals(List.of("g", "A"), listed("type", "alert"));
+        assertEquals(List.of("h", "r"), listed("type", "record"));
+        assertEquals(List.of("h", "r"), listed("file[]", "k"));
+        assertEquals(List.of("g", "A"), listed("rule_group[]", "g"));
+        assertEquals(List.of("h", "r"), listed("rule_name[]", "r"));
+        assertEquals(List.of("g", "A"), listed("match[]", "{team=\"db\"}"));
+        assertThrows(QueryException.class, () -> listed("type", "both"));
+    }
+
+    @Test
+    void aBacktestSkipsTheShortPeakAndFindsTheLongOne() {
+        String body = "{rule: {alert: High, expr: load > 0, for: 5m}, from: 0, to: 3000}";
+        JsonNode answer = Json.tree(rules.backtest(request("", body)).json());
+
+        assertEquals(1, answer.path("count").asInt());
+        JsonNode firing = answer.at("/firings/0");
+        assertEquals(Silence.time(15 * 60_000), firing.path("fired_at").asText());
+        assertEquals(Silence.time(20 * 60_000), firing.path("resolved_at").asText());
+    }
+}

@@ -1,0 +1,127 @@
+package io.windlass.metrics.alerting;
+
+import io.windlass.metrics.alerting.Entries.Change;
+import io.windlass.metrics.alerting.Entries.Kind;
+import io.windlass.metrics.alerting.Entries.Snapshot;
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.Matchers;
+import io.windlass.metrics.promql.SampleSource;
+import io.windlass.metrics.promql.Series;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Alerts over metrics whose values a test sets, looked at every second without a node. */
+final class Watched {
+
+    private static final long START = 1_800_000_000_000L;
+
+    private final Map<Kind, Map<String, String>> entries = new EnumMap<>(Kind.class);
+    private final Map<Labels, Double> values = new TreeMap<>();
+    final List<Notification> messages = new ArrayList<>();
+    final List<Notification> events = new ArrayList<>();
+    final Map<Labels, Double> recorded = new TreeMap<>();
+    private AlertState board;
+    private long now = START;
+
+    /** Metrics that have had their values for ever. */
+    private final SampleSource source =
+            (matchers, from, to, budget) -> {
+                List<Series> found = new ArrayList<>();
+                values.forEach(
+                        (labels, value) -> {
+                            if (Matchers.match(matchers, labels)) {
+                                found.add(
+                                        new Series(labels, new long[] {to}, new double[] {value}));
+                            }
+                        });
+                return found;
+            };
+
+    Watched() {
+        restart();
+    }
+
+    void set(double value, String... labels) {
+        values.put(Labels.of(labels), value);
+    }
+
+    void rules(String yaml) {
+        for (RuleGroup group : RuleFile.parse("rules", yaml)) {
+            put(Kind.RULES, group.key(), yaml);
+        }
+    }
+
+    void put(Kind kind, String name, String text) {
+        entries.computeIfAbsent(kind, first -> new TreeMap<>()).put(name, text);
+        restart();
+    }
+
+    /** Resumes from the stored state, as another node does when it takes over. */
+    void restart() {
+        board = new AlertState(new Snapshot(0, entries));
+    }
+
+    void pass(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            now += 1_000;
+            look();
+        }
+    }
+
+    private void look() {
+        for (RuleGroup group : board.rules.values()) {
+            if (now % group.intervalMillis() == 0) {
+                Evaluation evaluation =
+                        new Evaluation(
+                                source,
+                                (time, samples) -> recorded.putAll(samples),
+                                board,
+                                now,
+                                () -> false);
+                group.rules().forEach(rule -> evaluation.run(group, rule));
+            }
+        }
+        AlertRounds.settle(board, now);
+        new Announcements(board, now).run();
+        new Dispatcher(board, now).run();
+        board.changes().forEach(this::commit);
+        board.committed(0);
+    }
+
+    private void commit(Change change) {
+        Map<String, String> kind = entries.computeIfAbsent(change.kind(), first -> new TreeMap<>());
+        if (change.text().isEmpty()) {
+            kind.remove(change.name());
+            return;
+        }
+        kind.put(change.name(), change.text());
+        if (change.kind() == Kind.MESSAGE) {
+            Notification message = Json.read(change.text(), Notification.class);
+            (message.way() == Notification.Way.EVENT ? events : messages).add(message);
+        }
+    }
+
+    /** The states of all alerts, by name. */
+    List<String> states() {
+        return board.alerts.values().stream()
+                .map(alert -> alert.labels().get("alertname") + " " + alert.state())
+                .sorted()
+                .toList();
+    }
+
+    AlertState board() {
+        return board;
+    }
+
+    long now() {
+        return now;
+    }
+
+    /** Subjects and addresses of the messages so far. */
+    List<String> told() {
+        return messages.stream().map(one -> one.to() + ": " + one.subject()).toList();
+    }
+}

@@ -1,0 +1,82 @@
+package io.windlass.metrics.alertstore;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.kernel.feature.contract.CalledFeature;
+import io.windlass.kernel.feature.contract.FeatureContract;
+import io.windlass.kernel.feature.contract.GoldenEvents;
+import io.windlass.kernel.feature.contract.Seeds;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class AlertsTest {
+    private final AlertsFeature feature = new AlertsFeature();
+    private final CalledFeature<Alerts> called = new CalledFeature<>(feature);
+
+    private String change(Object version, List<Map<String, String>> changes) {
+        String endpoint = "POST /v1/alert-entries/changes";
+        return version == null
+                ? called.call(endpoint, "changes", changes)
+                : called.call(endpoint, "version", version, "changes", changes);
+    }
+
+    private static Map<String, String> entry(String kind, String name, String text) {
+        return Map.of("kind", kind, "name", name, "text", text);
+    }
+
+    @Test
+    void aChangeOnTopOfAnOldVersionIsRefused() {
+        assertEquals("DONE {\"version\":1}", change(null, List.of(entry("silence", "a", "{}"))));
+        assertEquals("DONE {\"version\":2}", change(1L, List.of(entry("alert", "b", "{}"))));
+        assertEquals("DONE {\"version\":2}", change(2L, List.of(entry("alert", "b", "{}"))));
+        assertTrue(change(1L, List.of(entry("alert", "b", ""))).contains("version-changed"));
+
+        String entries = called.call("GET /v1/alert-entries/{place}", "place", 0L);
+
+        assertTrue(entries.contains("\"name\":\"a\"") && entries.contains("\"name\":\"b\""));
+    }
+
+    @Test
+    void anEmptyTextRemovesAnEntry() {
+        change(null, List.of(entry("silence", "a", "{}"), entry("silence", "b", "{}")));
+        change(null, List.of(entry("silence", "a", ""), entry("silence", "unknown", "")));
+
+        String entries = called.call("GET /v1/alert-entries/{place}", "place", 0L);
+
+        assertTrue(!entries.contains("\"name\":\"a\"") && entries.contains("\"name\":\"b\""));
+    }
+
+    @Test
+    void aKindThatIsFullIsRefused() {
+        List<Map<String, String>> hundred = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            hundred.add(entry("receiver", "r" + i, "{}"));
+        }
+        change(null, hundred);
+
+        assertTrue(change(null, List.of(entry("receiver", "x", "{}"))).contains("too-many"));
+        assertEquals("DONE {\"version\":2}", change(null, List.of(entry("receiver", "r1", "[]"))));
+    }
+
+    @Seeds(10)
+    void alertsKeepTheContractOfFeatures(long seed) {
+        FeatureContract.check(feature, seed, 300);
+    }
+
+    @Test
+    void messagesAndExamplesAreSound() {
+        FeatureContract.checkNumbers(List.of(feature));
+        FeatureContract.checkEndpoints(List.of(feature));
+        FeatureContract.checkExamples(feature);
+    }
+
+    @Test
+    void eventsAreReadAsTheyWereEverWritten() throws IOException {
+        GoldenEvents.check(feature, Path.of("src/test/resources/golden/alerts/events.txt"));
+    }
+}

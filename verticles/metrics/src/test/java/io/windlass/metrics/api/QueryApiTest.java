@@ -1,0 +1,110 @@
+package io.windlass.metrics.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.metrics.ingest.MetricMetadata;
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.tsdb.SampleBatch;
+import io.windlass.metrics.tsdb.SampleStores;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class QueryApiTest {
+    private static final long NOW = 1_700_000_000_000L;
+
+    @TempDir Path directory;
+
+    private long stepMillis;
+    private long now = NOW;
+    private SampleStores stores;
+    private QueryApi api;
+
+    @BeforeEach
+    void open() throws IOException {
+        stores = new SampleStores(directory, 9, () -> NOW);
+        api = new QueryApi(stores, new MetricMetadata(), () -> now += stepMillis);
+        SampleBatch batch = stores.of(0).batch();
+        for (String host : List.of("a", "b", "c")) {
+            batch.series(Labels.of(Labels.METRIC, "load", "host", host));
+            batch.add(NOW, 1);
+        }
+        stores.of(0).add(batch);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        stores.close();
+    }
+
+    private static ApiRequest asked(String query) {
+        return new ApiRequest(0, List.of("host"), new Parameters(query, ""), new byte[0]);
+    }
+
+    @Test
+    void aQueryThatTakesTooLongIsEnded() throws IOException {
+        String query = "query=rate(load[5m])&time=" + NOW / 1_000;
+        stepMillis = 10_000;
+        assertEquals(200, api.instant(asked(query)).status());
+
+        QueryException own =
+                assertThrows(QueryException.class, () -> api.instant(asked(query + "&timeout=5s")));
+        assertEquals(QueryException.Kind.TIMEOUT, own.kind());
+        stepMillis = 130_000;
+        assertThrows(QueryException.class, () -> api.instant(asked(query + "&timeout=1h")));
+    }
+
+    @Test
+    void aListIsAsLongAsAsked() throws IOException {
+        String warning = ",\"warnings\":[\"results truncated due to limit\"]}";
+        assertEquals(
+                "{\"status\":\"success\",\"data\":[\"a\",\"b\"]" + warning,
+                api.labelValues(asked("limit=2")).body().toString());
+        assertEquals(
+                "{\"status\":\"success\",\"data\":[\"__name__\"]" + warning,
+                api.labelNames(asked("limit=1")).body().toString());
+        String range = "start=1700000000&end=1700000001";
+        for (ApiAnswer answer :
+                List.of(
+                        api.series(asked("match[]=load&limit=2")),
+                        api.instant(asked("query=load&limit=2")),
+                        api.range(asked("query=load&limit=2&step=1&" + range)))) {
+            assertEquals(3, answer.body().toString().split("host", -1).length);
+            assertTrue(answer.body().toString().endsWith(warning));
+        }
+    }
+
+    @Test
+    void labelValuesFollowSelectorsAndTimes() throws IOException {
+        String selectors = "match[]=load{host='a'}&match[]={host='c'}";
+        assertEquals(
+                "{\"status\":\"success\",\"data\":[\"a\",\"c\"]}",
+                api.labelValues(asked(selectors + "&start=1699999000&end=1700000001&limit=2"))
+                        .body()
+                        .toString());
+        assertEquals(
+                "{\"status\":\"success\",\"data\":[]}",
+                api.labelValues(asked(selectors + "&start=1&end=2")).body().toString());
+    }
+
+    @Test
+    void aLabelNameMayBeEscapedInThePath() throws IOException {
+        SampleBatch batch = stores.of(0).batch();
+        batch.series(Labels.of(Labels.METRIC, "load", "k8s.pod_name", "p"));
+        batch.add(NOW, 1);
+        stores.of(0).add(batch);
+        ApiRequest asked =
+                new ApiRequest(
+                        0, List.of("U__k8s_2e_pod__name"), new Parameters("", ""), new byte[0]);
+
+        assertTrue(api.labelValues(asked).body().toString().contains("[\"p\"]"));
+        assertEquals("_110000_", EscapedNames.unescape("U___110000_"));
+    }
+}

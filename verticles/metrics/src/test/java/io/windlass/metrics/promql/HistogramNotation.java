@@ -1,0 +1,84 @@
+package io.windlass.metrics.promql;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A native histogram in a test file: {@code {{schema:0 sum:5 count:4 buckets:[1 2 1]}}}. */
+final class HistogramNotation {
+    private static final Pattern MEMBER = Pattern.compile("(\\w+):(\\[[^]]*]|\\S+)");
+
+    private HistogramNotation() {}
+
+    static Histogram parse(String text) {
+        TreeMap<String, String> members = new TreeMap<>();
+        Matcher member = MEMBER.matcher(text);
+        while (member.find()) {
+            members.put(member.group(1), member.group(2));
+        }
+        Histogram.Shape shape =
+                new Histogram.Shape(
+                        (int) number(members, "schema"),
+                        number(members, "z_bucket_w"),
+                        numbers(members.getOrDefault("custom_values", "[]")));
+        return new Histogram(
+                shape,
+                number(members, "count"),
+                number(members, "sum"),
+                number(members, "z_bucket"),
+                buckets(members, "buckets", "offset"),
+                buckets(members, "n_buckets", "n_offset"),
+                members.getOrDefault("counter_reset_hint", "").equals("gauge"));
+    }
+
+    private static double number(Map<String, String> members, String name) {
+        return Double.parseDouble(members.getOrDefault(name, "0"));
+    }
+
+    private static List<Double> numbers(String list) {
+        List<Double> numbers = new ArrayList<>();
+        for (String word : list.replaceAll("[\\[\\]]", "").strip().split("\\s+", -1)) {
+            if (!word.isEmpty()) {
+                numbers.add(Double.valueOf(word));
+            }
+        }
+        return numbers;
+    }
+
+    private static BucketCounts buckets(Map<String, String> members, String name, String offset) {
+        TreeMap<Integer, Double> counts = new TreeMap<>();
+        int index = (int) number(members, offset);
+        for (double count : numbers(members.getOrDefault(name, "[]"))) {
+            counts.put(index++, count);
+        }
+        return BucketCounts.of(counts);
+    }
+
+    /** Whether two histograms are equal except for rounding. */
+    static boolean isNear(Histogram expected, Histogram found) {
+        return expected.shape().schema() == found.shape().schema()
+                && expected.shape().bounds().equals(found.shape().bounds())
+                && isNear(expected.count(), found.count())
+                && isNear(expected.sum(), found.sum())
+                && isNear(expected.zeros(), found.zeros())
+                && isNear(expected.positive(), found.positive())
+                && isNear(expected.negative(), found.negative());
+    }
+
+    private static boolean isNear(BucketCounts expected, BucketCounts found) {
+        boolean isNear = expected.size() == found.size();
+        for (int i = 0; isNear && i < expected.size(); i++) {
+            isNear =
+                    expected.index(i) == found.index(i)
+                            && isNear(expected.count(i), found.count(i));
+        }
+        return isNear;
+    }
+
+    private static boolean isNear(double expected, double found) {
+        return Math.abs(expected - found) <= 1e-6 * Math.max(1, Math.abs(expected));
+    }
+}

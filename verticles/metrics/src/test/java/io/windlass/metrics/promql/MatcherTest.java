@@ -1,0 +1,69 @@
+package io.windlass.metrics.promql;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+class MatcherTest {
+
+    private static final Labels API = Labels.of("job", "api", "__name__", "up", "empty", "");
+
+    @Test
+    void regularExpressionsMatchTheWholeValue() {
+        assertTrue(Matcher.of("job", Matcher.Kind.MATCHES, "a.*|b").matches(API));
+        assertFalse(Matcher.of("job", Matcher.Kind.MATCHES, "ap").matches(API));
+        assertTrue(Matcher.of("job", Matcher.Kind.NOT_MATCHES, "ap").matches(API));
+    }
+
+    @Test
+    void aMissingLabelIsEmpty() {
+        assertTrue(Matcher.of("pool", Matcher.Kind.EQUAL, "").matches(API));
+        assertTrue(Matcher.of("pool", Matcher.Kind.MATCHES, ".*").matches(API));
+        assertFalse(Matcher.of("pool", Matcher.Kind.NOT_EQUAL, "").matches(API));
+    }
+
+    @Test
+    void aMalformedExpressionIsRefusedWithItsReason() {
+        QueryException refusal =
+                assertThrows(
+                        QueryException.class, () -> Matcher.of("job", Matcher.Kind.MATCHES, "a("));
+
+        assertEquals(QueryException.Kind.BAD_DATA, refusal.kind());
+        assertTrue(refusal.getMessage().startsWith("error parsing regexp: "));
+    }
+
+    @Test
+    void anExpressionThatBacktracksForeverElsewhereIsQuick() {
+        String value = "a".repeat(50_000) + "b";
+
+        assertFalse(Matcher.of("job", Matcher.Kind.MATCHES, "(a+)+").matches(value));
+    }
+
+    @Test
+    void labelsAreSortedAndHaveNoEmptyValues() {
+        assertEquals("{__name__=\"up\", job=\"api\"}", API.toString());
+        assertEquals(Labels.of("__name__", "up", "job", "api"), API);
+        assertEquals(Labels.of("job", "api"), API.withoutMetric());
+    }
+
+    @Test
+    void aQueryLoadsNoMoreSamplesThanItMay() {
+        SampleBudget budget = new SampleBudget(10);
+        budget.take(10);
+
+        assertThrows(QueryException.class, () -> budget.take(1));
+    }
+
+    @Test
+    void nestedRepetitionsAreRefusedBeforeTheyAreUnrolled() {
+        assertThrows(
+                QueryException.class,
+                () -> Matcher.of("a", Matcher.Kind.MATCHES, "(([)]{1000}){1,1000}){1000,}"));
+        assertTrue(
+                Matcher.of("a", Matcher.Kind.MATCHES, "(\\d{1,3}\\.){3}[0-9]{1,3}")
+                        .matches("10.0.0.1"));
+    }
+}

@@ -1,0 +1,87 @@
+package io.windlass.metrics.tsdb;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.metrics.promql.BucketCounts;
+import io.windlass.metrics.promql.Engine;
+import io.windlass.metrics.promql.Histogram;
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.SampleBudget;
+import io.windlass.metrics.promql.Selectors;
+import io.windlass.metrics.promql.Series;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HistogramPartsTest {
+    private static final long DAY = BlockName.DAY_MILLIS;
+    private static final long END = 20_000 * DAY;
+    private static final Labels SECONDS = Labels.of(Labels.METRIC, "seconds", "host", "a");
+
+    @TempDir Path directory;
+
+    private long now = END;
+
+    private SampleStore open() throws IOException {
+        return SampleStore.open(directory, 99, () -> now);
+    }
+
+    /** A counter that grows by one in a bucket that changes, and begins anew once. */
+    private static Histogram after(int minute) {
+        int count = minute % 1_000;
+        int[] indexes = {0, 1, 2};
+        double[] counts = {count / 3 + 1, count / 3 + count % 3 + 1, count / 3 + 1};
+        return new Histogram(
+                new Histogram.Shape(0, 0.001, List.of()),
+                count + 3,
+                count,
+                0,
+                BucketCounts.of(indexes, counts, 3),
+                BucketCounts.NONE,
+                false);
+    }
+
+    @Test
+    void histogramsOutliveAStopAndStayWholeWhenTheyAreThinnedOut() throws IOException {
+        try (SampleStore store = open()) {
+            SampleBatch batch = store.batch();
+            batch.series(SECONDS);
+            for (int minute = 0; minute < 1_440; minute++) {
+                batch.add(END - DAY + minute * 60_000L, after(minute));
+            }
+            store.add(batch);
+        }
+        try (SampleStore store = open()) {
+            store.seal();
+            assertEquals(1_440, whole(store));
+            now = END + 40 * DAY;
+            store.maintain();
+
+            assertEquals(24, whole(store));
+            SampleBudget budget = new SampleBudget(100_000);
+            String rate = "histogram_count(increase(seconds[20h]))";
+            Series found = new Engine(store).instant(rate, END, budget).series().get(0);
+            // The hour in which it began anew counts in part.
+            assertEquals(1_200, found.value(0), 60);
+        }
+    }
+
+    /** The number of samples, each of which has as many observations as its buckets. */
+    private static int whole(SampleStore store) {
+        SampleBudget budget = new SampleBudget(100_000);
+        List<Series> found = store.select(Selectors.parse("seconds"), 0, END, budget);
+        assertEquals(List.of(SECONDS), found.stream().map(Series::labels).toList());
+        Series series = found.get(0);
+        for (int i = 0; i < series.size(); i++) {
+            Histogram histogram = series.histogram(i).orElseThrow();
+            double sum = 0;
+            for (int j = 0; j < histogram.positive().size(); j++) {
+                sum += histogram.positive().count(j);
+            }
+            assertEquals(histogram.count(), sum);
+        }
+        return series.size();
+    }
+}
