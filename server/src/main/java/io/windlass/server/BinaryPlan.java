@@ -2,8 +2,8 @@ package io.windlass.server;
 
 import io.windlass.edge.binary.BinarySettings;
 import io.windlass.edge.binary.BinaryTimes;
-import io.windlass.edge.connection.HttpTimes;
 import io.windlass.edge.http.HttpSettings;
+import io.windlass.edge.http.connection.HttpTimes;
 import io.windlass.edge.listener.Address;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.server.settings.Setting;

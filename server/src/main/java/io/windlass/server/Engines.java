@@ -1,12 +1,12 @@
 package io.windlass.server;
 
 import io.vertx.core.Vertx;
-import io.windlass.edge.hosting.SystemClock;
-import io.windlass.edge.kafka.KafkaSink;
-import io.windlass.edge.redis.RedisClient;
-import io.windlass.edge.redis.RedisPositions;
-import io.windlass.edge.redis.RedisSets;
-import io.windlass.edge.redis.RedisSink;
+import io.windlass.edge.external.kafka.KafkaSink;
+import io.windlass.edge.external.redis.RedisClient;
+import io.windlass.edge.external.redis.RedisPositions;
+import io.windlass.edge.external.redis.RedisSets;
+import io.windlass.edge.external.redis.RedisSink;
+import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.kernel.partition.EventSink;
 import io.windlass.kernel.ports.Positions;
 import io.windlass.kernel.ports.SortedSets;

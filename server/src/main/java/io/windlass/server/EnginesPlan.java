@@ -1,7 +1,7 @@
 package io.windlass.server;
 
-import io.windlass.edge.kafka.KafkaSettings;
-import io.windlass.edge.redis.RedisSettings;
+import io.windlass.edge.external.kafka.KafkaSettings;
+import io.windlass.edge.external.redis.RedisSettings;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;

@@ -1,7 +1,7 @@
 package io.windlass.server;
 
 import io.vertx.core.Vertx;
-import io.windlass.edge.kafka.KafkaSettings;
+import io.windlass.edge.external.kafka.KafkaSettings;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.metrics.ingest.KafkaSamples;
 import io.windlass.metrics.ingest.QueueSamples;

@@ -2,9 +2,9 @@ package io.windlass.server;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
-import io.windlass.edge.pages.Asset;
-import io.windlass.edge.pages.NodeStatus;
-import io.windlass.edge.routing.NodeService;
+import io.windlass.edge.http.pages.Asset;
+import io.windlass.edge.http.pages.NodeStatus;
+import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;

@@ -1,6 +1,6 @@
 package io.windlass.server;
 
-import io.windlass.edge.batch.BatchLimits;
+import io.windlass.edge.http.batch.BatchLimits;
 import io.windlass.edge.listener.ReplyRoom;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;

@@ -8,7 +8,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerTls;
 import io.windlass.edge.listener.TlsFiles;
-import io.windlass.edge.routing.NodeService;
+import io.windlass.edge.node.routing.NodeService;
 import io.windlass.server.meters.CertificateMeters;
 import io.windlass.server.meters.LowSpace;
 import io.windlass.server.meters.ProcessMeters;

@@ -3,7 +3,7 @@ package io.windlass.server;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.windlass.edge.door.SharedHttp;
+import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.metrics.Metrics;
@@ -58,8 +58,8 @@ final class NodeMetrics {
 
     /** Returns {@code http} with the metrics and alerting routes added. */
     SharedHttp serve(SharedHttp http, String version) {
-        return http.with(metrics.doors(http.callers(), http.bodies(), alerts, version))
-                .with(alerts.doors(http.callers(), http.bodies(), version));
+        return http.with(metrics.handlers(http.callers(), http.bodies(), alerts, version))
+                .with(alerts.handlers(http.callers(), http.bodies(), version));
     }
 
     /** The dispatcher for the outbound calls of partitions, including calls to alerting. */

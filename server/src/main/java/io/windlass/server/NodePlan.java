@@ -1,11 +1,11 @@
 package io.windlass.server;
 
-import io.windlass.edge.hosting.PartitionSettings;
+import io.windlass.edge.external.kafka.KafkaSettings;
+import io.windlass.edge.external.redis.RedisSettings;
 import io.windlass.edge.http.HttpSettings;
-import io.windlass.edge.kafka.KafkaSettings;
 import io.windlass.edge.kafkawire.WireSettings;
 import io.windlass.edge.listener.Address;
-import io.windlass.edge.redis.RedisSettings;
+import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.resp.RespSettings;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.LogSettings;

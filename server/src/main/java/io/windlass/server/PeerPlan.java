@@ -3,7 +3,7 @@ package io.windlass.server;
 import io.windlass.edge.cluster.PeerBounds;
 import io.windlass.edge.cluster.PeerSettings;
 import io.windlass.edge.cluster.PeerTls;
-import io.windlass.edge.hazelcast.DirectorySettings;
+import io.windlass.edge.external.hazelcast.DirectorySettings;
 import io.windlass.edge.listener.Address;
 import io.windlass.edge.listener.TlsFiles;
 import io.windlass.kernel.ports.ReplicaLink;

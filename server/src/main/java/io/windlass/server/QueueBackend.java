@@ -1,7 +1,7 @@
 package io.windlass.server;
 
 import io.vertx.core.Vertx;
-import io.windlass.edge.kafka.KafkaBackend;
+import io.windlass.edge.external.kafka.KafkaBackend;
 import io.windlass.features.queue.QueueFeature;
 import io.windlass.kernel.feature.Feature;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.windlass.server;
 
-import io.windlass.edge.kafka.KafkaSettings;
+import io.windlass.edge.external.kafka.KafkaSettings;
 import io.windlass.edge.kafkawire.WireSettings;
 import io.windlass.edge.listener.Address;
 import io.windlass.server.settings.Setting;

@@ -2,7 +2,7 @@ package io.windlass.server;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
-import io.windlass.edge.door.SharedHttp;
+import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.kafkawire.SharedWire;
 import io.windlass.edge.kafkawire.WireNodes;
 import io.windlass.edge.kafkawire.WireSettings;

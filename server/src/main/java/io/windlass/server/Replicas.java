@@ -2,9 +2,9 @@ package io.windlass.server;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
-import io.windlass.edge.hosting.NodeResources;
-import io.windlass.edge.hosting.Stalls;
-import io.windlass.edge.routing.NodeService;
+import io.windlass.edge.node.hosting.NodeResources;
+import io.windlass.edge.node.hosting.Stalls;
+import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;

@@ -4,7 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerNetwork;
-import io.windlass.edge.routing.NodeService;
+import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;

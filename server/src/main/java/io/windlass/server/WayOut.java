@@ -1,11 +1,11 @@
 package io.windlass.server;
 
 import io.vertx.core.Vertx;
-import io.windlass.edge.effect.EffectRuns;
-import io.windlass.edge.effect.HttpCalls;
-import io.windlass.edge.effect.NodeCalls;
-import io.windlass.edge.effect.OutsideCalls;
-import io.windlass.edge.routing.NodeService;
+import io.windlass.edge.node.outbound.EffectRuns;
+import io.windlass.edge.node.outbound.HttpCalls;
+import io.windlass.edge.node.outbound.NodeCalls;
+import io.windlass.edge.node.outbound.OutsideCalls;
+import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.Clock;

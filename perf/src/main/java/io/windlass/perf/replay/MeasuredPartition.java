@@ -1,6 +1,6 @@
 package io.windlass.perf.replay;
 
-import io.windlass.edge.hosting.SystemClock;
+import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.log.LogReader;

@@ -2,7 +2,7 @@ package io.windlass.server.backup;
 
 import io.windlass.edge.disk.FileView;
 import io.windlass.edge.disk.NewDirectory;
-import io.windlass.edge.trail.TrailCopy;
+import io.windlass.edge.locations.TrailCopy;
 import io.windlass.kernel.backup.CopiedPartition;
 import io.windlass.kernel.backup.DirectoryCopy;
 import io.windlass.kernel.log.DamagedLogException;

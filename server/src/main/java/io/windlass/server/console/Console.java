@@ -2,7 +2,7 @@ package io.windlass.server.console;
 
 import io.vertx.core.buffer.Buffer;
 import io.windlass.base.check.Invariant;
-import io.windlass.edge.pages.Asset;
+import io.windlass.edge.http.pages.Asset;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.windlass.server.replay;
 
 import io.windlass.base.check.Invariant;
-import io.windlass.edge.endpoint.ListTable;
+import io.windlass.edge.http.endpoint.ListTable;
 import io.windlass.edge.request.RequestReader;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;

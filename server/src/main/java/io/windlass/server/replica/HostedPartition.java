@@ -4,12 +4,12 @@ import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.windlass.edge.hosting.LoopVerticle;
-import io.windlass.edge.hosting.NodeResources;
-import io.windlass.edge.hosting.PartitionSettings;
-import io.windlass.edge.hosting.PartitionVerticle;
-import io.windlass.edge.hosting.Pinning;
-import io.windlass.edge.hosting.Stalls;
+import io.windlass.edge.node.hosting.LoopVerticle;
+import io.windlass.edge.node.hosting.NodeResources;
+import io.windlass.edge.node.hosting.PartitionSettings;
+import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.edge.node.hosting.Pinning;
+import io.windlass.edge.node.hosting.Stalls;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.windlass.server.replica;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.windlass.edge.listener.StackTraces;
-import io.windlass.edge.routing.NodeService;
+import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.partition.PartitionObserver;
 import io.windlass.kernel.raft.DivergedException;

@@ -1,6 +1,6 @@
 package io.windlass.server.replica;
 
-import io.windlass.edge.hosting.PartitionVerticle;
+import io.windlass.edge.node.hosting.PartitionVerticle;
 
 /** Measures replica lag as the time that a read barrier takes to complete. Any thread. */
 final class ReplicaLag {

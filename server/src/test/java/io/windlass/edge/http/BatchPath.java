@@ -2,10 +2,10 @@ package io.windlass.edge.http;
 
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.access.Quota;
-import io.windlass.edge.batch.BatchLimits;
-import io.windlass.edge.batch.BatchReader;
-import io.windlass.edge.batch.BatchResults;
-import io.windlass.edge.batch.HighestPositions;
+import io.windlass.edge.http.batch.BatchLimits;
+import io.windlass.edge.http.batch.BatchReader;
+import io.windlass.edge.http.batch.BatchResults;
+import io.windlass.edge.http.batch.HighestPositions;
 import io.windlass.edge.json.JsonValues;
 import io.windlass.edge.request.BatchContext;
 import io.windlass.edge.request.BatchItem;

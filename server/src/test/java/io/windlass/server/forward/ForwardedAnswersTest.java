@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.edge.codec.CommandCodec;
-import io.windlass.edge.codec.ReplyCodec;
+import io.windlass.edge.cluster.codec.CommandCodec;
+import io.windlass.edge.cluster.codec.ReplyCodec;
 import io.windlass.edge.json.JsonWriter;
+import io.windlass.edge.node.routing.RoutingRejection;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.WithoutReadFields;
-import io.windlass.edge.routing.RoutingRejection;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;

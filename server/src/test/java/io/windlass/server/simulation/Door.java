@@ -1,6 +1,6 @@
 package io.windlass.server.simulation;
 
-import io.windlass.edge.routing.RoutingRejection;
+import io.windlass.edge.node.routing.RoutingRejection;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.endpoint.Broadcast;

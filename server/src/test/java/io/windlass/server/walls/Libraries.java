@@ -25,16 +25,16 @@ final class Libraries {
                 library(
                         "Hazelcast",
                         List.of("com.hazelcast", "io.vertx.spi.cluster.hazelcast"),
-                        "edge.hazelcast"),
+                        "edge.external.hazelcast"),
                 library(
                         "Kafka",
                         List.of("org.apache.kafka", "io.vertx.kafka"),
-                        "edge.kafka",
+                        "edge.external.kafka",
                         "edge.kafkawire",
                         "metrics.ingest"),
                 library("Aircompressor", List.of("io.airlift"), "metrics.remote"),
                 library("RE2/J", List.of("com.google.re2j"), "metrics.promql"),
-                library("Redis", List.of("io.vertx.redis"), "edge.redis"));
+                library("Redis", List.of("io.vertx.redis"), "edge.external.redis"));
     }
 
     /** Whether a class is on the class path of the server. */

@@ -6,7 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.windlass.edge.access.Callers;
-import io.windlass.edge.door.DescribedDoor;
+import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.listener.BodyRoom;
 import io.windlass.edge.request.Gate;
 import io.windlass.metrics.api.ApiForwarder;
@@ -100,7 +100,7 @@ public final class Metrics {
     }
 
     /** The HTTP endpoints of metrics. */
-    public List<DescribedDoor> doors(
+    public List<DescribedHandler> handlers(
             Callers callers, BodyRoom bodies, NodeAlerts alerts, String version) {
         Gate gate = new Gate(callers);
         return new MetricsHandlers(

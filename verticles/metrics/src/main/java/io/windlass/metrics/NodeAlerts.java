@@ -3,7 +3,7 @@ package io.windlass.metrics;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.edge.access.Callers;
-import io.windlass.edge.door.DescribedDoor;
+import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.listener.BodyRoom;
 import io.windlass.edge.request.Gate;
 import io.windlass.kernel.effect.Outside;
@@ -72,7 +72,7 @@ public final class NodeAlerts implements Samples {
     }
 
     /** The addresses at which alerts are served. */
-    public List<DescribedDoor> doors(Callers callers, BodyRoom bodies, String version) {
+    public List<DescribedHandler> handlers(Callers callers, BodyRoom bodies, String version) {
         Workers workers = new Workers(vertx, "alerts-requests");
         return new AlertHandlers(
                         new ApiHandler.Shared(new Gate(callers), bodies, workers),

@@ -41,7 +41,7 @@ public final class BinaryVerticle extends VerticleBase {
         this.shared = shared;
         Session.Desks desks =
                 new Session.Desks(
-                        PackedDoor.of(features, service),
+                        PackedHandler.of(features, service),
                         CallDesk.of(features, service, settings.bodyBytesMax()));
         this.port =
                 new ClientPort<>(

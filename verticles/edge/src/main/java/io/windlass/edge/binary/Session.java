@@ -24,7 +24,7 @@ final class Session implements FrameSplitter.Receiver {
     private final Line line;
     private final Callers callers;
     private final Desks desks;
-    private final Map<Integer, PackedDoor<?>> packed;
+    private final Map<Integer, PackedHandler<?>> packed;
     private final int credit;
     private final Allowance allowance;
     private final BinaryMeters meters;
@@ -46,7 +46,7 @@ final class Session implements FrameSplitter.Receiver {
     }
 
     /** The request handlers: one for each kind of packed frame, and one for calls. */
-    record Desks(Map<Integer, PackedDoor<?>> packed, CallDesk calls) {}
+    record Desks(Map<Integer, PackedHandler<?>> packed, CallDesk calls) {}
 
     Session(Line line, SharedBinary shared, Desks desks, int credit) {
         this.line = line;
@@ -124,10 +124,10 @@ final class Session implements FrameSplitter.Receiver {
         features |= bit(FrameType.CALL) | bit(FrameType.CALL_REPLY);
         features |= bit(FrameType.CREDIT) | bit(FrameType.ERROR);
         features |= isInCluster ? bit(FrameType.MOVED) : 0;
-        for (Map.Entry<Integer, PackedDoor<?>> door : packed.entrySet()) {
-            if (door.getValue().admits(caller)) {
-                FrameType type = FrameType.of(door.getKey()).orElseThrow();
-                features |= bit(type) | bit(PackedDoor.reply(type));
+        for (Map.Entry<Integer, PackedHandler<?>> handler : packed.entrySet()) {
+            if (handler.getValue().admits(caller)) {
+                FrameType type = FrameType.of(handler.getKey()).orElseThrow();
+                features |= bit(type) | bit(PackedHandler.reply(type));
                 features |= bit(FrameType.RESOLVE) | bit(FrameType.RESOLVE_REPLY);
             }
         }
@@ -164,21 +164,21 @@ final class Session implements FrameSplitter.Receiver {
     }
 
     private Optional<Breach> packed(Caller caller, FrameHeader header, ByteBuf payload) {
-        PackedDoor<?> door = packed.get(header.type().number());
-        if (door == null) {
+        PackedHandler<?> handler = packed.get(header.type().number());
+        if (handler == null) {
             return breach(ProtocolError.UNKNOWN_TYPE, "this node does not accept " + header.type());
         }
         int cost = Math.max(1, header.itemCount());
         Optional<Breach> breach =
                 checkItemCount(header.itemCount())
-                        .or(() -> checkScope(caller, door))
+                        .or(() -> checkScope(caller, handler))
                         .or(() -> take(cost));
         if (breach.isPresent()) {
             return breach;
         }
         Pending pending = pending(header, cost);
         boolean isWellFormed =
-                door.serve(
+                handler.serve(
                         caller, ByteBufUtil.getBytes(payload), results -> answer(results, pending));
         return isWellFormed ? Optional.empty() : malformed(header);
     }
@@ -189,14 +189,14 @@ final class Session implements FrameSplitter.Receiver {
             return malformed(header);
         }
         Resolve resolve = read.get();
-        PackedDoor<?> door = packed.get(resolve.frames());
+        PackedHandler<?> handler = packed.get(resolve.frames());
         Optional<Breach> breach =
                 checkItemCount(resolve.names().size())
-                        .or(() -> checkScope(caller, door))
+                        .or(() -> checkScope(caller, handler))
                         .or(() -> take(1));
         if (breach.isEmpty()) {
             Pending pending = pending(header, 1);
-            door.resolve(caller, resolve.names(), reply -> answer(reply, pending));
+            handler.resolve(caller, resolve.names(), reply -> answer(reply, pending));
         }
         return breach;
     }
@@ -222,12 +222,12 @@ final class Session implements FrameSplitter.Receiver {
                 : Optional.empty();
     }
 
-    private static Optional<Breach> checkScope(Caller caller, PackedDoor<?> door) {
-        return door.admits(caller)
+    private static Optional<Breach> checkScope(Caller caller, PackedHandler<?> handler) {
+        return handler.admits(caller)
                 ? Optional.empty()
                 : breach(
                         ProtocolError.UNAUTHORIZED,
-                        "the key does not have the scope " + door.kind().access().word());
+                        "the key does not have the scope " + handler.kind().access().word());
     }
 
     private Optional<Breach> take(int cost) {
@@ -248,7 +248,7 @@ final class Session implements FrameSplitter.Receiver {
 
     private void answer(byte[] items, Pending pending) {
         FrameHeader request = pending.header;
-        FrameType type = PackedDoor.reply(request.type());
+        FrameType type = PackedHandler.reply(request.type());
         int bytes = FrameHeader.BYTES + items.length + CREDIT_FRAME_BYTES;
         ByteBuf answer = PooledByteBufAllocator.DEFAULT.directBuffer(bytes);
         answer.writeZero(FrameHeader.BYTES).writeBytes(items);

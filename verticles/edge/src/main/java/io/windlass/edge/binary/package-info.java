@@ -4,7 +4,7 @@
  * manages the socket, its limits and its shutdown, and a Session implements the protocol:
  *
  * <pre>
- *   Session -- TRANSFERS, RESOLVE --> PackedDoor --> Service   bytes, without per-item objects
+ *   Session -- TRANSFERS, RESOLVE --> PackedHandler --> Service   bytes, without per-item objects
  *          \-- CALL --> CallDesk --> edge.request --> Service     as by HTTP
  *   Session.Line <-- answers in any order, CREDIT with them
  * </pre>

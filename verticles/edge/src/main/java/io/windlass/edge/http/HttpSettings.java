@@ -2,11 +2,11 @@ package io.windlass.edge.http;
 
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpVersion;
-import io.windlass.edge.connection.HttpSizes;
-import io.windlass.edge.connection.HttpTimes;
+import io.windlass.edge.http.connection.HttpSizes;
+import io.windlass.edge.http.connection.HttpTimes;
+import io.windlass.edge.http.socket.StreamLimits;
 import io.windlass.edge.listener.Address;
 import io.windlass.edge.listener.TlsFiles;
-import io.windlass.edge.stream.StreamLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -3,18 +3,18 @@ package io.windlass.edge.http;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
-import io.windlass.edge.batch.HeavyWork;
-import io.windlass.edge.connection.Connections;
-import io.windlass.edge.door.Door;
-import io.windlass.edge.door.Entrance;
-import io.windlass.edge.door.PathTrie;
-import io.windlass.edge.door.SharedHttp;
+import io.windlass.edge.http.batch.HeavyWork;
+import io.windlass.edge.http.connection.Connections;
+import io.windlass.edge.http.handler.HttpHandler;
+import io.windlass.edge.http.handler.PathTrie;
+import io.windlass.edge.http.handler.RequestRouter;
+import io.windlass.edge.http.handler.SharedHttp;
+import io.windlass.edge.http.pages.DocsPages;
+import io.windlass.edge.http.pages.NodePages;
+import io.windlass.edge.http.pages.NodeStatus;
+import io.windlass.edge.http.push.Conversations;
+import io.windlass.edge.http.socket.StreamHandler;
 import io.windlass.edge.listener.Certificates;
-import io.windlass.edge.pages.DocsPages;
-import io.windlass.edge.pages.NodePages;
-import io.windlass.edge.pages.NodeStatus;
-import io.windlass.edge.stream.StreamDoor;
-import io.windlass.edge.watch.Conversations;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Service;
 import java.util.List;
@@ -37,8 +37,8 @@ public final class HttpVerticle extends VerticleBase {
     private final SharedHttp shared;
     private final Connections connections;
     private final Conversations conversations;
-    private final PathTrie<Door> doors = new PathTrie<>();
-    private final Entrance entrance;
+    private final PathTrie<HttpHandler> handlers = new PathTrie<>();
+    private final RequestRouter router;
     private Optional<HttpServer> server = Optional.empty();
     private int port;
 
@@ -62,7 +62,7 @@ public final class HttpVerticle extends VerticleBase {
         this.service = service;
         this.status = status;
         this.shared = shared;
-        this.entrance = new Entrance(doors, shared, service);
+        this.router = new RequestRouter(handlers, shared, service);
         this.connections =
                 new Connections(shared.connections(), settings.sizes(), settings.times());
         this.conversations =
@@ -72,17 +72,19 @@ public final class HttpVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         int body = settings.sizes().body();
-        FeatureDoors ofFeatures =
-                new FeatureDoors(
+        FeatureHandlers ofFeatures =
+                new FeatureHandlers(
                         service, shared, connections, conversations, new HeavyWork(vertx), body);
-        features.forEach(feature -> ofFeatures.add(feature, doors));
-        new NodePages(vertx, status, shared, features).addTo(doors, connections);
-        new DocsPages(vertx, status, features, shared.more()).addTo(doors);
-        doors.add(
+        features.forEach(feature -> ofFeatures.add(feature, handlers));
+        new NodePages(vertx, status, shared, features).addTo(handlers, connections);
+        new DocsPages(vertx, status, features, shared.more()).addTo(handlers);
+        handlers.add(
                 "GET",
                 "/v1/stream",
-                new StreamDoor(doors, shared.callers(), settings.stream(), connections));
-        shared.more().forEach(one -> doors.add(one.path().method(), one.path().path(), one.door()));
+                new StreamHandler(handlers, shared.callers(), settings.stream(), connections));
+        shared.more()
+                .forEach(
+                        one -> handlers.add(one.path().method(), one.path().path(), one.handler()));
         vertx.setPeriodic(connections.lookMillis(), turn -> connections.look(System.nanoTime()));
         return vertx.createHttpServer(settings.options())
                 .connectionHandler(connections::opened)
@@ -90,9 +92,9 @@ public final class HttpVerticle extends VerticleBase {
                         request -> {
                             long startNanos = System.nanoTime();
                             connections.asked(request, startNanos);
-                            entrance.serve(request, startNanos);
+                            router.serve(request, startNanos);
                         })
-                .invalidRequestHandler(entrance::refuseUnreadable)
+                .invalidRequestHandler(router::refuseUnreadable)
                 .listen()
                 .compose(
                         listening ->

@@ -3,7 +3,7 @@
  * pages.
  *
  * <pre>
- *   request -- Entrance --> Door
+ *   request -- RequestRouter --> Handler
  *                            |-- edge.endpoint   one request, one answer; lists of rows
  *                            |-- edge.batch      many commands, one answer
  *                            |-- edge.watch      rows and signals for connected clients
@@ -11,7 +11,7 @@
  *                            \-- edge.pages      health, info, metrics, problems, the manual
  * </pre>
  *
- * <p>There is no middleware between the server and the door. From the request to {@code
+ * <p>There is no middleware between the server and the handler. From the request to {@code
  * Service.call} and from the reply to the socket there is no future, no JSON tree, no log line and
  * no regular expression of ours; a response is one write.
  *

@@ -1,7 +1,7 @@
 package io.windlass.edge.request;
 
 import io.windlass.edge.json.JsonReader;
-import io.windlass.edge.routing.RoutingRejection;
+import io.windlass.edge.node.routing.RoutingRejection;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.answer.Malformed;

@@ -9,7 +9,7 @@ import io.netty.buffer.Unpooled;
 import io.windlass.base.layout.ResultLayout;
 import io.windlass.base.layout.ScoreLayout;
 import io.windlass.base.layout.TransferLayout;
-import io.windlass.edge.routing.RoutingRejection;
+import io.windlass.edge.node.routing.RoutingRejection;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.answer.Unavailable;

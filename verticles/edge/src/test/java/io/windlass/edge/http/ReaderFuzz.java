@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.windlass.edge.door.PathTrie;
+import io.windlass.edge.http.handler.PathTrie;
 import io.windlass.edge.json.JsonReader;
 import io.windlass.edge.request.QueryString;
 import io.windlass.kernel.field.Read;

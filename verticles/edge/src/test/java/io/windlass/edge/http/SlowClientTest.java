@@ -7,7 +7,7 @@ import io.windlass.base.client.Await;
 import io.windlass.base.client.RawClient;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.Quota;
-import io.windlass.edge.connection.HttpTimes;
+import io.windlass.edge.http.connection.HttpTimes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.windlass.base.client.RawClient;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.KeySecret;
 import io.windlass.edge.access.Quota;
-import io.windlass.edge.stream.StreamLimits;
+import io.windlass.edge.http.socket.StreamLimits;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

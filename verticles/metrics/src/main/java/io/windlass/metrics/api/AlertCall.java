@@ -1,7 +1,7 @@
 package io.windlass.metrics.api;
 
 import io.vertx.core.buffer.Buffer;
-import io.windlass.edge.door.MediaTypes;
+import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.answer.Malformed;

@@ -1,7 +1,7 @@
 package io.windlass.metrics.api;
 
-import io.windlass.edge.door.DescribedDoor;
-import io.windlass.edge.openapi.DescribedPath;
+import io.windlass.edge.http.handler.DescribedHandler;
+import io.windlass.edge.http.openapi.DescribedPath;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.metrics.alerting.AlertManagerApi;
 import io.windlass.metrics.alerting.AlertRequest;
@@ -23,7 +23,7 @@ public final class AlertHandlers {
 
     private final ApiHandler.Shared shared;
     private final ApiForwarder forwarder;
-    private final List<DescribedDoor> all = new ArrayList<>();
+    private final List<DescribedHandler> all = new ArrayList<>();
 
     public AlertHandlers(
             ApiHandler.Shared shared, AlertRounds rounds, ApiForwarder forwarder, String version) {
@@ -46,7 +46,7 @@ public final class AlertHandlers {
         foreign(new AlertManagerApi(rounds, version));
     }
 
-    public List<DescribedDoor> all() {
+    public List<DescribedHandler> all() {
         return List.copyOf(all);
     }
 
@@ -132,7 +132,7 @@ public final class AlertHandlers {
         ApiHandler.Call own = new AlertCall(call, path.path().startsWith("/api/"));
         ApiHandler.Call led = path.path().equals(RULES) ? forwarder.byLeader(RULES, own) : own;
         all.add(
-                new DescribedDoor(
+                new DescribedHandler(
                         hasBody ? path.takes(DescribedPath.JSON) : path,
                         new ApiHandler(shared, scope, hasBody ? BODY_BYTES : 0, led)));
     }

@@ -2,7 +2,7 @@ package io.windlass.metrics.api;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
-import io.windlass.edge.door.MediaTypes;
+import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.request.Problem;
 

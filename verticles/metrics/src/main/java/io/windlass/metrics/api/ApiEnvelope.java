@@ -3,7 +3,7 @@ package io.windlass.metrics.api;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.NumberOutput;
 import io.vertx.core.buffer.Buffer;
-import io.windlass.edge.door.MediaTypes;
+import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.metrics.promql.Histogram;
 import io.windlass.metrics.promql.Labels;

@@ -4,10 +4,10 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Caller;
-import io.windlass.edge.door.BodyCollector;
-import io.windlass.edge.door.BodyLimit;
-import io.windlass.edge.door.Door;
-import io.windlass.edge.door.Responder;
+import io.windlass.edge.http.handler.BodyCollector;
+import io.windlass.edge.http.handler.BodyLimit;
+import io.windlass.edge.http.handler.HttpHandler;
+import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.listener.BodyRoom;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
@@ -19,18 +19,18 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The door to one call of the API, which a worker answers.
+ * The handler to one call of the API, which a worker answers.
  *
  * @param scope what a key has to be allowed to do
  * @param bodyBytes how large a body may be
  */
 public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Call call)
-        implements Door {
+        implements HttpHandler {
     private static final Optional<String> METER = Optional.of("metrics");
     private static final String FORM = "application/x-www-form-urlencoded";
 
     /**
-     * The parts that all doors have in common.
+     * The parts that all handlers have in common.
      *
      * @param bodies the memory for bodies
      */

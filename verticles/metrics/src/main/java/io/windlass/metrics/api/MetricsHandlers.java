@@ -1,7 +1,7 @@
 package io.windlass.metrics.api;
 
-import io.windlass.edge.door.DescribedDoor;
-import io.windlass.edge.openapi.DescribedPath;
+import io.windlass.edge.http.handler.DescribedHandler;
+import io.windlass.edge.http.openapi.DescribedPath;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
@@ -23,7 +23,7 @@ public final class MetricsHandlers {
 
     private final ApiHandler.Shared questions;
     private final ApiHandler.Shared shared;
-    private final List<DescribedDoor> all = new ArrayList<>();
+    private final List<DescribedHandler> all = new ArrayList<>();
 
     /**
      * The parts that answer.
@@ -41,8 +41,8 @@ public final class MetricsHandlers {
     /**
      * Addresses of these parts.
      *
-     * @param questions what the doors to samples share: slow ones wait for each other only
-     * @param shared what the other doors share
+     * @param questions what the handlers to samples share: slow ones wait for each other only
+     * @param shared what the other handlers share
      */
     public MetricsHandlers(ApiHandler.Shared questions, ApiHandler.Shared shared, Parts parts) {
         this.questions = questions;
@@ -53,7 +53,7 @@ public final class MetricsHandlers {
         scrape(parts.scrape());
     }
 
-    public List<DescribedDoor> all() {
+    public List<DescribedHandler> all() {
         return List.copyOf(all);
     }
 
@@ -180,7 +180,7 @@ public final class MetricsHandlers {
         add(path, new ApiHandler(shared, Scope.OPERATE, FORM_BYTES, call));
     }
 
-    private void add(DescribedPath path, ApiHandler door) {
-        all.add(new DescribedDoor(path, door));
+    private void add(DescribedPath path, ApiHandler handler) {
+        all.add(new DescribedHandler(path, handler));
     }
 }

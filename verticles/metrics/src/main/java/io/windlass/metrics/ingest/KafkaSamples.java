@@ -1,6 +1,6 @@
 package io.windlass.metrics.ingest;
 
-import io.windlass.edge.kafka.KafkaSettings;
+import io.windlass.edge.external.kafka.KafkaSettings;
 import io.windlass.metrics.tsdb.SampleTopic;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.windlass.metrics.ingest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.windlass.edge.engine.EngineStatus;
+import io.windlass.edge.external.EngineStatus;
 import io.windlass.metrics.remote.Snappy;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStores;

@@ -1,0 +1,95 @@
+package io.windlass.edge.node.routing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.server.it.Bodies;
+import io.windlass.server.it.Client;
+import io.windlass.server.it.Got;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cluster in the middle of an upgrade, in which one node reads the first format only. */
+class OlderNodeTest {
+    private static final String HOOK = "{\"url\":\"https://shop.example/\",\"events\":[\"a.b\"]}";
+    private static final String NAMED = "{\"name\":\"Quay\",\"currency\":\"USD\"";
+    private static final List<Function<Client, Got>> NEW_SYSTEMS =
+            List.of(
+                    http -> http.put("/v1/webhooks/w1", HOOK),
+                    http -> http.put("/v1/sellers/s1", NAMED + "}"),
+                    http -> http.put("/v1/hotels/h1", NAMED + ",\"time_zone\":\"UTC\"}"));
+
+    @TempDir private Path directory;
+    private JoinedCluster cluster;
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = new JoinedCluster(directory, 1);
+        cluster.peers.readableFormat = 1;
+        at("a").put("/v1/accounts/bank", Bodies.account("external")).expect(201);
+        at("b").put("/v1/accounts/ann", Bodies.account("customer")).expect(201);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        cluster.close();
+    }
+
+    @Test
+    void whatTheOlderNodeLacksIsRefusedAndNothingIsLogged() {
+        String before = position();
+        for (String node : List.of("a", "b")) {
+            NEW_SYSTEMS.forEach(request -> assertTooNew(request.apply(at(node))));
+        }
+        assertEquals(before, position());
+        at("b").post("/v1/transfers", Bodies.transfer("bank", "ann", "1.00", "t")).expect(200);
+    }
+
+    @Test
+    void aNodeThatHasNotReportedItsFormatCountsAsOlder() {
+        cluster.peers.readableFormat = 0;
+        NEW_SYSTEMS.forEach(request -> assertTooNew(request.apply(at("a"))));
+    }
+
+    @Test
+    void aGroupThatTheOlderNodeLacksIsNotCreated() {
+        cluster.node("a").service.whenMissing(group -> fail("creates the group " + group));
+        assertTooNew(at("a").put("/v1/topics/orders", "{}"));
+    }
+
+    @Test
+    void aCommandThatAnOlderLeaderDoesNotKnowIsRefusedWithTheCause() {
+        cluster.peers.areCommandsUnknown = true;
+        NEW_SYSTEMS.forEach(request -> assertTooNew(request.apply(at("b"))));
+    }
+
+    @Test
+    void onceEveryNodeReadsItANewSystemRaisesTheFormatAndAHoldDoesNot() {
+        cluster.peers.readableFormat = FormatFeature.NEWEST;
+        String hold = Bodies.transfer("bank", "ann", "1.00", "h");
+        assertTooNew(at("b").post("/v1/holds", hold));
+        NEW_SYSTEMS.forEach(request -> request.apply(at("b")).expect(201));
+        at("b").post("/v1/holds", hold).expect(201);
+    }
+
+    private String position() {
+        return at("a").get("/v1/accounts/ann/balance?consistency=strong").at("/position");
+    }
+
+    private Client at(String node) {
+        return cluster.node(node).client();
+    }
+
+    private static void assertTooNew(Got answer) {
+        answer.expect(503)
+                .has("/outcome", "not-executed")
+                .has("/detail", FormatFeature.TOO_NEW.detail());
+    }
+}

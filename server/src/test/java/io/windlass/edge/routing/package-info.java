@@ -1,4 +1,0 @@
-/**
- * Tests with several nodes in one process: every node gives the same answers, whichever one leads.
- */
-package io.windlass.edge.routing;

@@ -1,0 +1,57 @@
+package io.windlass.edge.cluster.codec;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import java.util.Arrays;
+
+/**
+ * The header of a request to another node: form u8 | partition u32 | feature text.
+ *
+ * <pre>
+ *   COMMANDS   commands to the end            answer: one reply each
+ *   PACKED     kind u32 | tenant u32 | reads u8 | commands to the end    answer: their results
+ *   an empty answer: the node does not lead the partition, and nothing was executed
+ *   LEADER     nothing     answer: the name of the node that does, empty if this one knows no other
+ * </pre>
+ *
+ * @param form the payload type
+ * @param partition the target partition
+ * @param feature the name of the feature that owns the commands
+ */
+public record RequestHeader(Form form, int partition, String feature) {
+    /** The type of the payload that follows the header. */
+    public enum Form {
+        /** Commands in their canonical form, see {@link CommandCodec}. */
+        COMMANDS(0),
+        /** Packed commands, as received on the binary port. */
+        PACKED(1),
+        /** Asks which node leads the partition. */
+        LEADER(2);
+
+        private final int code;
+
+        Form(int code) {
+            this.code = code;
+        }
+
+        private static Form of(int code) {
+            return Arrays.stream(values())
+                    .filter(form -> form.code == code)
+                    .findFirst()
+                    .orElseThrow(() -> new Invariant("a request has the unknown form " + code));
+        }
+    }
+
+    /** Appends the header to {@code sink}. */
+    public void write(Sink sink) {
+        sink.u8(form.code).u32(partition).text(feature);
+    }
+
+    /** Reads a header from {@code source}. */
+    public static RequestHeader read(Source source) {
+        Form form = Form.of(source.u8());
+        int partition = source.u32();
+        return new RequestHeader(form, partition, source.text());
+    }
+}

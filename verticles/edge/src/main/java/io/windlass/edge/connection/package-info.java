@@ -1,2 +1,0 @@
-/** HTTP connection management: limits, timeouts and WebSocket upgrades. */
-package io.windlass.edge.connection;

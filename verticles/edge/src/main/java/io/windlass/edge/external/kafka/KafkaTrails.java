@@ -1,0 +1,152 @@
+package io.windlass.edge.external.kafka;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.kafka.client.producer.KafkaProducer;
+import io.windlass.base.geo.Coordinates;
+import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Timestamps;
+import io.windlass.edge.external.EngineStatus;
+import io.windlass.edge.json.JsonWriter;
+import io.windlass.kernel.ports.Trails;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/**
+ * Also publishes each step to a topic, keyed by the subject's name. Delivery is at most once: a
+ * crash loses the queued steps, and during a long Kafka outage new steps are dropped.
+ */
+public final class KafkaTrails implements Trails {
+    private static final long PERIOD_MILLIS = 200;
+    private static final int WAITING_MAX = 100_000;
+    private static final int DEGREE_PLACES = 7;
+
+    private final Vertx vertx;
+    private final KafkaSettings settings;
+    private final Trails kept;
+    private final WorkerExecutor worker;
+    private final Queue<Told> waiting = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger waitingCount = new AtomicInteger();
+    private final EngineStatus status =
+            new EngineStatus("Kafka is away, locations wait for it", "Kafka takes locations again");
+
+    private volatile boolean isClosed;
+
+    /** Used by the worker alone. */
+    private Optional<Producer<String, String>> producer = Optional.empty();
+
+    private record Told(Thing thing, Step step) {}
+
+    /**
+     * Begins to send.
+     *
+     * @param kept the underlying store
+     */
+    public KafkaTrails(Vertx vertx, KafkaSettings settings, Trails kept) {
+        this.vertx = vertx;
+        this.settings = settings;
+        this.kept = kept;
+        this.worker = vertx.createSharedWorkerExecutor("kafka-locations", 1);
+        vertx.setTimer(PERIOD_MILLIS, timer -> send());
+    }
+
+    @Override
+    public void add(Thing thing, Step step) {
+        kept.add(thing, step);
+        if (waitingCount.get() < WAITING_MAX) {
+            waitingCount.incrementAndGet();
+            waiting.add(new Told(thing, step));
+        }
+    }
+
+    /** Steps that were sent stay in the topic. */
+    @Override
+    public void erase(Id128 thing, long untilNanos) {
+        kept.erase(thing, untilNanos);
+    }
+
+    @Override
+    public void read(
+            Id128 thing,
+            long fromNanos,
+            long toNanos,
+            int countMax,
+            Consumer<Optional<List<Step>>> onRead) {
+        kept.read(thing, fromNanos, toNanos, countMax, onRead);
+    }
+
+    /** Flushes the queue, if Kafka is reachable, and closes the producer. */
+    public Future<Void> close() {
+        isClosed = true;
+        return worker.executeBlocking(
+                        () -> {
+                            sendAll();
+                            producer.ifPresent(Producer::close);
+                            return null;
+                        })
+                .transform(done -> worker.close());
+    }
+
+    private void send() {
+        if (isClosed) {
+            return;
+        }
+        worker.executeBlocking(
+                        () -> {
+                            sendAll();
+                            return null;
+                        })
+                .onFailure(status::failed)
+                .onComplete(done -> vertx.setTimer(PERIOD_MILLIS, timer -> send()));
+    }
+
+    /** Throws if no broker can be reached; the callback handles the outcome of each record. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private void sendAll() {
+        if (waiting.isEmpty()) {
+            return;
+        }
+        if (producer.isEmpty()) {
+            KafkaProducer<String, String> made = KafkaProducer.create(vertx, settings.producer());
+            producer = Optional.of(made.unwrap());
+        }
+        producer.get().partitionsFor(settings.topic());
+        for (Told told = waiting.poll(); told != null; told = waiting.poll()) {
+            waitingCount.decrementAndGet();
+            producer.get()
+                    .send(
+                            record(told),
+                            (stored, problem) -> {
+                                if (problem == null) {
+                                    status.succeeded();
+                                } else {
+                                    status.failed(problem);
+                                }
+                            });
+        }
+    }
+
+    private ProducerRecord<String, String> record(Told told) {
+        Coordinates place = Coordinates.ofPacked(told.step().place());
+        return new ProducerRecord<>(
+                settings.topic(),
+                told.thing().name(),
+                JsonWriter.write(
+                                out -> {
+                                    out.number("tenant", told.thing().tenant());
+                                    out.text("user", told.thing().name());
+                                    out.decimal("latitude", place.latitudeUnits(), DEGREE_PLACES);
+                                    out.decimal("longitude", place.longitudeUnits(), DEGREE_PLACES);
+                                    out.text("time", Timestamps.format(told.step().timeNanos()));
+                                    out.number("accuracy_m", told.step().accuracyMetres());
+                                })
+                        .toString());
+    }
+}

@@ -1,0 +1,134 @@
+package io.windlass.edge.external.redis;
+
+import io.vertx.core.Future;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.Request;
+import io.vertx.redis.client.Response;
+import io.windlass.kernel.ports.SortedSets;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Reads the sorted sets that {@link RedisSink} writes, once they have the scores of all partitions:
+ * a Redis that has lost its data would give wrong ranks until then.
+ */
+public final class RedisSets implements SortedSets {
+    /**
+     * Returns the first member's index, the number of higher scores, then members and scores. The
+     * arguments are either a start index and the count minus one, or the counts before and after a
+     * member followed by that member.
+     */
+    private static final String STRETCH =
+            """
+            local from, last = tonumber(ARGV[1]), ARGV[1] + ARGV[2]
+            if ARGV[3] then
+              local place = redis.call('ZREVRANK', KEYS[1], ARGV[3])
+              if not place then return {0, 0} end
+              from, last = math.max(0, place - ARGV[1]), place + ARGV[2]
+            end
+            local members = redis.call('ZREVRANGE', KEYS[1], from, last, 'WITHSCORES')
+            local above = 0
+            if members[2] then above = redis.call('ZCOUNT', KEYS[1], '(' .. members[2], '+inf') end
+            table.insert(members, 1, above)
+            table.insert(members, 1, from)
+            return members
+            """;
+
+    private final RedisClient client;
+    private final int partitions;
+
+    /**
+     * Reads over the node's connection.
+     *
+     * @param partitions how many partitions have leaderboards
+     */
+    public RedisSets(RedisClient client, int partitions) {
+        this.client = client;
+        this.partitions = partitions;
+    }
+
+    @Override
+    public boolean isThere() {
+        return true;
+    }
+
+    @Override
+    public void read(
+            int tenant, String set, long place, int count, Consumer<Optional<Stretch>> onRead) {
+        if (count == 0) {
+            onRead.accept(Optional.of(new Stretch(place, 0, List.of())));
+            return;
+        }
+        send(stretch(tenant, set).arg(place).arg(count - 1), RedisSets::stretch, onRead);
+    }
+
+    @Override
+    public void around(
+            int tenant, String set, String member, int each, Consumer<Optional<Stretch>> onRead) {
+        Request request = stretch(tenant, set).arg(each).arg(each).arg(member);
+        send(request, RedisSets::stretch, onRead);
+    }
+
+    @Override
+    public void find(
+            int tenant,
+            String set,
+            List<String> members,
+            Consumer<Optional<List<Member>>> onFound) {
+        Request request = Request.cmd(Command.ZMSCORE).arg(client.settings().key(tenant, set));
+        members.forEach(request::arg);
+        send(request, scores -> found(members, scores), onFound);
+    }
+
+    private Request stretch(int tenant, String set) {
+        return Request.cmd(Command.EVAL)
+                .arg(STRETCH)
+                .arg(1)
+                .arg(client.settings().key(tenant, set));
+    }
+
+    private <T> void send(
+            Request request, Function<Response, T> reader, Consumer<Optional<T>> onRead) {
+        Request complete = Request.cmd(Command.ZCARD).arg(client.settings().complete());
+        client.line()
+                .compose(line -> line.send(List.of(complete, request)))
+                .compose(
+                        replies ->
+                                replies.get(0).toInteger() == partitions
+                                        ? Future.succeededFuture(reader.apply(replies.get(1)))
+                                        : Future.failedFuture("scores are missing"))
+                .onComplete(
+                        read ->
+                                onRead.accept(
+                                        read.succeeded()
+                                                ? Optional.of(read.result())
+                                                : Optional.empty()));
+    }
+
+    private static Stretch stretch(Response answer) {
+        List<Member> members = new ArrayList<>();
+        for (int i = 2; i < answer.size(); i += 2) {
+            members.add(member(answer.get(i).toString(), answer.get(i + 1)));
+        }
+        return new Stretch(answer.get(0).toLong(), answer.get(1).toLong(), members);
+    }
+
+    private static List<Member> found(List<String> members, Response scores) {
+        List<Member> found = new ArrayList<>();
+        for (int i = 0; i < members.size(); i++) {
+            if (scores.get(i) != null) {
+                found.add(member(members.get(i), scores.get(i)));
+            }
+        }
+        return found;
+    }
+
+    /** Redis may write a large score with an exponent. */
+    private static Member member(String name, Response score) {
+        return new Member(name, new BigDecimal(score.toString()).longValue());
+    }
+}

@@ -1,0 +1,242 @@
+package io.windlass.edge.external.redis;
+
+import io.vertx.core.Future;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.Request;
+import io.vertx.redis.client.Response;
+import io.windlass.edge.external.EngineStatus;
+import io.windlass.kernel.partition.EventSink;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Notice;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes scores to Redis sorted sets. Notices carry absolute scores, so writes are idempotent.
+ *
+ * <p>Redis also stores the position of each partition. It is written after all earlier scores and
+ * on the same connection, so a Redis restart that loses some of them is detected.
+ */
+public final class RedisSink implements EventSink {
+    private static final Logger LOG = LoggerFactory.getLogger(RedisSink.class);
+
+    /** The number of notices per pipeline. */
+    private static final int BATCH_SIZE = 1_000;
+
+    private final RedisClient client;
+    private final RedisSettings settings;
+
+    private final Map<Integer, Position> positions = new ConcurrentHashMap<>();
+
+    /** Keys that hold something other than a sorted set. */
+    private final Set<String> wrongTypeKeys = ConcurrentHashMap.newKeySet();
+
+    private final EngineStatus status =
+            new EngineStatus(
+                    "Redis refuses scores, they are sent again later", "Redis takes scores again");
+
+    /**
+     * A partition's last known position in Redis.
+     *
+     * @param line the connection that reported it
+     */
+    private record Position(RedisLine line, long sequence) {}
+
+    /** Writes over the node's connection. */
+    public RedisSink(RedisClient client) {
+        this.client = client;
+        this.settings = client.settings();
+    }
+
+    @Override
+    public int number() {
+        return 2;
+    }
+
+    /**
+     * Reads the position from Redis, retrying until it responds; a missing position counts as 0.
+     */
+    @Override
+    public void reached(int partition, long noted, LongConsumer onKnown) {
+        client.line()
+                .compose(line -> position(line, partition))
+                .onSuccess(onKnown::accept)
+                .onFailure(
+                        problem -> {
+                            log(problem);
+                            client.later(() -> reached(partition, noted, onKnown));
+                        });
+    }
+
+    /** If Redis has an older position than before, no ranks are read until it has caught up. */
+    private Future<Long> position(RedisLine line, int partition) {
+        long expected = positions.getOrDefault(partition, new Position(line, 0)).sequence();
+        Request incomplete = Request.cmd(Command.ZREM).arg(settings.complete()).arg(partition);
+        return line.send(Request.cmd(Command.GET).arg(settings.position(partition)))
+                .map(found -> found == null ? 0 : found.toLong())
+                .compose(
+                        known -> {
+                            if (known >= expected) {
+                                return Future.succeededFuture(known);
+                            }
+                            LOG.info(
+                                    "Redis lacks scores of partition {}: they are sent again",
+                                    partition);
+                            return line.send(incomplete).map(known);
+                        })
+                .onSuccess(known -> positions.put(partition, new Position(line, known)));
+    }
+
+    /**
+     * Marks the partition complete on the connection that reported its position; a new connection
+     * might reach an empty Redis.
+     */
+    @Override
+    public void caughtUp(int partition) {
+        Position position = positions.get(partition);
+        position.line()
+                .send(Request.cmd(Command.ZADD).arg(settings.complete()).arg(1).arg(partition));
+    }
+
+    @Override
+    public void take(List<Told> notices, Consumer<Boolean> onDone) {
+        Moment last = notices.get(notices.size() - 1).moment();
+        client.line()
+                .compose(line -> write(line, notices).compose(done -> advance(line, last)))
+                .onComplete(
+                        result -> {
+                            if (result.succeeded()) {
+                                status.succeeded();
+                            } else {
+                                log(result.cause());
+                            }
+                            onDone.accept(result.succeeded());
+                        });
+    }
+
+    /** Writes {@code notices} in sequential batches. */
+    private Future<Void> write(RedisLine line, List<Told> notices) {
+        if (notices.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        int size = Math.min(BATCH_SIZE, notices.size());
+        List<Told> batch = notices.subList(0, size);
+        return line.send(batch.stream().map(this::command).toList())
+                .map(replies -> Set.<String>of())
+                .recover(
+                        problem ->
+                                isWrongType(problem)
+                                        ? writeEach(line, batch)
+                                        : Future.failedFuture(problem))
+                .compose(refused -> trackRefusedKeys(line, batch, refused))
+                .compose(done -> write(line, notices.subList(size, notices.size())));
+    }
+
+    /**
+     * Retries each notice of a failed batch separately; completes with the keys that hold something
+     * other than a sorted set, and fails with any other error.
+     */
+    private Future<Set<String>> writeEach(RedisLine line, List<Told> batch) {
+        Set<String> refused = ConcurrentHashMap.newKeySet();
+        List<Future<Response>> replies =
+                batch.stream()
+                        .map(
+                                told ->
+                                        line.send(command(told))
+                                                .recover(
+                                                        problem -> {
+                                                            if (!isWrongType(problem)) {
+                                                                return Future.failedFuture(problem);
+                                                            }
+                                                            refused.add(key(told));
+                                                            return Future.succeededFuture();
+                                                        }))
+                        .toList();
+        return Future.join(replies).map(done -> refused);
+    }
+
+    /**
+     * Warns once about each unwritable key. When such a key becomes writable, its older scores are
+     * missing, so all scores are resent.
+     */
+    private Future<Void> trackRefusedKeys(RedisLine line, List<Told> batch, Set<String> refused) {
+        for (String key : refused) {
+            if (wrongTypeKeys.add(key)) {
+                LOG.warn(
+                        "The key {} of Redis is no sorted set, so it gets no scores. Delete it, and"
+                                + " all scores are sent again",
+                        key);
+            }
+        }
+        if (wrongTypeKeys.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        Set<String> written = new HashSet<>(batch.stream().map(this::key).toList());
+        written.removeAll(refused);
+        return wrongTypeKeys.removeAll(written)
+                ? restart(line, batch.get(0).moment().partition())
+                : Future.succeededFuture();
+    }
+
+    /** Stores the new position; fails if the previous one shows that Redis has lost data. */
+    private Future<Void> advance(RedisLine line, Moment last) {
+        String key = settings.position(last.partition());
+        return line.send(Request.cmd(Command.SET).arg(key).arg(last.sequence()).arg("GET"))
+                .compose(
+                        before -> {
+                            Position now = new Position(line, last.sequence());
+                            Position expected = positions.put(last.partition(), now);
+                            return (before == null ? 0 : before.toLong()) >= expected.sequence()
+                                    ? Future.succeededFuture()
+                                    : restart(line, last.partition());
+                        });
+    }
+
+    /** Deletes the position, so that Redis gets everything again. */
+    private Future<Void> restart(RedisLine line, int partition) {
+        return line.send(Request.cmd(Command.DEL).arg(settings.position(partition)))
+                .compose(gone -> Future.failedFuture("Redis gets all scores again"));
+    }
+
+    @Override
+    public void stop() {
+        client.stop();
+    }
+
+    /** Logs error replies only; {@link RedisClient} logs outages. */
+    private void log(Throwable problem) {
+        if (RedisLine.isRefusal(problem)) {
+            status.failed(problem);
+        }
+    }
+
+    private Request command(Told told) {
+        Notice.Score score = score(told);
+        return score.value().isPresent()
+                ? Request.cmd(Command.ZADD)
+                        .arg(key(told))
+                        .arg(score.value().get())
+                        .arg(score.member())
+                : Request.cmd(Command.ZREM).arg(key(told)).arg(score.member());
+    }
+
+    private String key(Told told) {
+        return settings.key(told.notice().tenant(), score(told).set());
+    }
+
+    /** The score is always present, because this sink receives only leaderboard notices. */
+    private static Notice.Score score(Told told) {
+        return told.notice().score().orElseThrow();
+    }
+
+    private static boolean isWrongType(Throwable problem) {
+        return RedisLine.isRefusal(problem) && problem.toString().contains("WRONGTYPE");
+    }
+}

@@ -1,0 +1,69 @@
+package io.windlass.edge.http.batch;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.edge.request.BatchContext;
+import io.windlass.edge.request.BatchItem;
+import io.windlass.edge.request.ItemPacker;
+import io.windlass.edge.request.RequestReader;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.partition.Service;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * A batch endpoint: parses the commands, calls the service and writes the results.
+ *
+ * @param verb the definition of the batch and its items
+ * @param results writes the result of each item
+ */
+record BatchEndpoint<S>(
+        Feature<S> feature,
+        Verb.Batch<S> verb,
+        BatchReader reader,
+        BatchResults results,
+        Service service) {
+
+    static <S> BatchEndpoint<S> of(
+            Feature<S> feature, Endpoint<S> endpoint, Verb.Batch<S> verb, Service service) {
+        Invariant.hold(
+                endpoint.access() instanceof Endpoint.Scope
+                        && endpoint.access().equals(verb.item().access()),
+                "a batch and its items need one scope: " + endpoint.path());
+        RequestReader item = new RequestReader(verb.item(), endpoint.path(), service);
+        return new BatchEndpoint<>(
+                feature,
+                verb,
+                new BatchReader(verb.member(), item, BatchLimits.DEFAULT),
+                new BatchResults(verb.item()),
+                service);
+    }
+
+    boolean isFull() {
+        return service.isFull(feature);
+    }
+
+    /** Reads a body that is one JSON object. */
+    Read<ReadBatch> read(BatchContext context, byte[] bytes) {
+        Optional<ItemPacker<S>> packer = ItemPacker.of(service, verb, reader.item(), context);
+        return packer.isPresent()
+                ? read(bytes, new PackedBatch<>(this, packer.get()))
+                : read(bytes, new RecordBatch(this, context));
+    }
+
+    private <B extends ReadBatch & BatchReader.Items> Read<ReadBatch> read(byte[] bytes, B batch) {
+        Optional<Malformed> why = reader.read(bytes, batch);
+        return why.isPresent() ? new Read.Bad<>(why.get()) : Read.good(batch);
+    }
+
+    void call(List<BatchItem> items, Consumer<List<Reply>> onReplies) {
+        List<Read<Request>> reads = items.stream().map(BatchItem::read).toList();
+        service.callAll(feature, verb.submit(), reads, onReplies);
+    }
+}

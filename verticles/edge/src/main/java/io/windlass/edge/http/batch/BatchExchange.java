@@ -1,0 +1,98 @@
+package io.windlass.edge.http.batch;
+
+import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.http.handler.BodyCollector;
+import io.windlass.edge.http.handler.MediaTypes;
+import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.request.BatchContext;
+import io.windlass.edge.request.Problem;
+import io.windlass.edge.request.QueryString;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.field.Read;
+import java.util.Optional;
+
+/**
+ * Handles one batch request whose body is a single JSON object.
+ *
+ * <p>Used on the connection's event loop; worker threads parse and render large batches.
+ */
+final class BatchExchange implements BodyCollector.Receiver {
+    /** The approximate size of one result. */
+    private static final int RESULT_BYTES = 128;
+
+    private final BatchHandler<?> handler;
+    private final HttpServerRequest request;
+    private final long startNanos;
+    private Optional<BatchContext> context = Optional.empty();
+
+    BatchExchange(BatchHandler<?> handler, HttpServerRequest request, long startNanos) {
+        this.handler = handler;
+        this.request = request;
+        this.startNanos = startNanos;
+    }
+
+    void begin(BatchContext batchContext) {
+        context = Optional.of(batchContext);
+        collect(Optional.empty());
+    }
+
+    /** Answers without reading the body. */
+    void refuse(Optional<Problem> why) {
+        collect(why);
+    }
+
+    private void collect(Optional<Problem> refusal) {
+        new BodyCollector(request, handler.body(), this).begin(refusal);
+    }
+
+    @Override
+    public void refused(Problem why) {
+        answer(why);
+    }
+
+    @Override
+    public void body(byte[] bytes) {
+        if (bytes.length > 0 && !MediaTypes.isJson(request)) {
+            answer(MediaTypes.unsupported(request, "application/json or application/x-ndjson"));
+            return;
+        }
+        Optional<Malformed> parameter = QueryString.unknown(request.query());
+        if (parameter.isPresent()) {
+            answer(Problem.of(parameter.get()));
+            return;
+        }
+        handler.heavy()
+                .run(bytes.length, () -> call(bytes))
+                .onSuccess(refusal -> refusal.ifPresent(this::answer))
+                .onFailure(this::fail);
+    }
+
+    /** Parses and submits the items; returns a problem if the body is malformed. */
+    private Optional<Problem> call(byte[] bytes) {
+        Read<ReadBatch> read = handler.batch().read(context.orElseThrow(), bytes);
+        if (read instanceof Read.Bad<ReadBatch> bad) {
+            return Optional.of(Problem.of(bad.why()));
+        }
+        ReadBatch batch = ((Read.Good<ReadBatch>) read).value();
+        // Admission has already charged the quota for the first item.
+        context.orElseThrow().caller().quota().owe(Math.max(0, batch.count() - 1));
+        batch.call(() -> answer(batch));
+        return Optional.empty();
+    }
+
+    private void answer(ReadBatch batch) {
+        handler.heavy()
+                .run(batch.count() * RESULT_BYTES, batch::results)
+                .map(results -> Responder.send(request.response(), batch.position(), results))
+                .onSuccess(status -> handler.meter().answered(status, startNanos))
+                .onFailure(this::fail);
+    }
+
+    private void answer(Problem problem) {
+        handler.meter().answered(Responder.send(request.response(), problem), startNanos);
+    }
+
+    private void fail(Throwable bug) {
+        handler.meter().answered(Responder.fail(request.response(), bug), startNanos);
+    }
+}

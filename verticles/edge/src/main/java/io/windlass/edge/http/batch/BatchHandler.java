@@ -1,0 +1,80 @@
+package io.windlass.edge.http.batch;
+
+import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.http.handler.BodyLimit;
+import io.windlass.edge.http.handler.HttpHandler;
+import io.windlass.edge.http.handler.HttpMeters;
+import io.windlass.edge.http.handler.MediaTypes;
+import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.http.handler.SharedHttp;
+import io.windlass.edge.request.BatchContext;
+import io.windlass.edge.request.Gate;
+import io.windlass.edge.request.Problem;
+import io.windlass.kernel.endpoint.Access;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.partition.Service;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Serves a batch endpoint, either as one JSON object or as NDJSON with one result per line.
+ *
+ * @param batch the endpoint
+ * @param access the scope required for the batch and its items
+ * @param gate admits or refuses callers
+ * @param body the body size limit
+ * @param heavy parses and renders large batches off the event loop
+ */
+public record BatchHandler<S>(
+        BatchEndpoint<S> batch,
+        Access access,
+        Gate gate,
+        BodyLimit body,
+        HeavyWork heavy,
+        HttpMeters.EndpointMeter meter)
+        implements HttpHandler {
+
+    /** Creates the handler for a batch endpoint. */
+    public static <S> BatchHandler<S> of(
+            Feature<S> feature,
+            Endpoint<S> endpoint,
+            Verb.Batch<S> verb,
+            Service service,
+            SharedHttp shared,
+            HeavyWork heavy) {
+        return new BatchHandler<>(
+                BatchEndpoint.of(feature, endpoint, verb, service),
+                endpoint.access(),
+                new Gate(shared.callers()),
+                new BodyLimit(BatchLimits.DEFAULT.bodyBytesMax(), shared.bodies()),
+                heavy,
+                shared.meters().of(endpoint.method() + " " + endpoint.path(), service));
+    }
+
+    @Override
+    public void open(HttpServerRequest request, List<String> path, long startNanos) {
+        Gate.Entry entry = gate.admit(Responder.authorization(request), access);
+        BatchExchange exchange = new BatchExchange(this, request, startNanos);
+        if (!(entry instanceof Gate.Entry.In in)) {
+            exchange.refuse(entry.refusal());
+            return;
+        }
+        if (batch.isFull()) {
+            exchange.refuse(Optional.of(Problem.OVERLOADED));
+            return;
+        }
+        BatchContext context = new BatchContext(in.caller(), path);
+        if (!MediaTypes.isLines(request)) {
+            exchange.begin(context);
+            return;
+        }
+        Optional<Problem> refusal = LineExchange.refusal(request, batch.reader().limits());
+        if (refusal.isPresent()) {
+            exchange.refuse(refusal);
+        } else {
+            new LineExchange(this, request, context, startNanos).begin();
+        }
+    }
+}

@@ -1,0 +1,257 @@
+package io.windlass.edge.http.batch;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.windlass.edge.http.handler.BodyCollector;
+import io.windlass.edge.http.handler.HttpMeters;
+import io.windlass.edge.http.handler.MediaTypes;
+import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.listener.InternalErrors;
+import io.windlass.edge.request.BatchContext;
+import io.windlass.edge.request.BatchItem;
+import io.windlass.edge.request.Problem;
+import io.windlass.edge.request.ProblemKind;
+import io.windlass.edge.request.QueryString;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.partition.Reply;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Handles one NDJSON batch, streaming results while lines are still arriving.
+ *
+ * <pre>
+ *   chunk -> lines -> items, submitted together -> waiting, in order -> results, written in order
+ *     ^ paused while too many lines wait, or the client does not read
+ * </pre>
+ *
+ * <p>Memory is bounded by the lines in flight and the write queue, however long the stream is. Each
+ * submitted line counts as one request against the caller's quota; any debt delays the caller's
+ * next request, never this stream. Used on the connection's event loop.
+ */
+final class LineExchange implements LineSplitter.Receiver {
+    private static final int LINES_PER_CALL = 1_024;
+    private static final int WRITE_QUEUE_BYTES = 1 << 20;
+
+    /**
+     * Closing a socket with unread input can lose the response, so input is drained up to this
+     * limit.
+     */
+    private static final int DRAIN_BYTES_MAX = 1 << 20;
+
+    private final BatchEndpoint<?> batch;
+    private final HttpMeters.EndpointMeter meter;
+    private final HttpServerRequest request;
+    private final HttpServerResponse response;
+    private final BatchContext context;
+    private final long startNanos;
+    private final LineSplitter lines;
+    private final ArrayDeque<Part> open = new ArrayDeque<>();
+    private List<BatchItem> gathered = new ArrayList<>();
+    private int paidLines = 1; // admission has charged for the first line
+    private int lineCount;
+    private int linesInFlight;
+    private int drainedBytes;
+    private boolean isPaused;
+    private boolean isDraining;
+    private boolean hasEnded;
+
+    /** Lines submitted in one call. */
+    private static final class Part {
+        private final List<BatchItem> items;
+        private Optional<List<Reply>> replies = Optional.empty();
+
+        Part(List<BatchItem> items) {
+            this.items = items;
+        }
+    }
+
+    LineExchange(
+            BatchHandler<?> handler,
+            HttpServerRequest request,
+            BatchContext context,
+            long startNanos) {
+        this.batch = handler.batch();
+        this.meter = handler.meter();
+        this.request = request;
+        this.response = request.response();
+        this.context = context;
+        this.startNanos = startNanos;
+        this.lines = new LineSplitter(batch.reader().limits().lineBytesMax(), this);
+    }
+
+    /** Checks the query and headers; returns a problem if the stream must be refused. */
+    static Optional<Problem> refusal(HttpServerRequest request, BatchLimits limits) {
+        Optional<Malformed> parameter = QueryString.unknown(request.query());
+        if (parameter.isPresent()) {
+            return parameter.map(Problem::of);
+        }
+        long bytesMax = (long) limits.linesMax() * (limits.lineBytesMax() + 2);
+        return BodyCollector.announcedBytes(request) > bytesMax
+                ? Optional.of(
+                        Problem.of(
+                                ProblemKind.BODY_TOO_LARGE, "a stream has fewer and shorter lines"))
+                : BodyCollector.unexpected(request);
+    }
+
+    void begin() {
+        if (request.headers().contains(HttpHeaders.EXPECT)) {
+            response.writeContinue();
+        }
+        response.setChunked(true).putHeader(HttpHeaders.CONTENT_TYPE, MediaTypes.LINES);
+        response.setWriteQueueMaxSize(WRITE_QUEUE_BYTES)
+                .drainHandler(drained -> applyBackPressure());
+        // If the client disconnects, its lines still execute and the results are dropped.
+        response.exceptionHandler(gone -> {});
+        request.exceptionHandler(gone -> {});
+        request.handler(this::chunk).endHandler(end -> ended());
+    }
+
+    @Override
+    public void line(byte[] bytes) {
+        if (admitLine()) {
+            gather(batch.reader().line(context, bytes));
+        }
+    }
+
+    @Override
+    public void longLine() {
+        if (admitLine()) {
+            gather(batch.reader().longLine());
+        }
+    }
+
+    private void chunk(Buffer bytes) {
+        try {
+            if (isDraining) {
+                drain(bytes.length());
+            } else {
+                lines.feed(bytes);
+                callGathered();
+                applyBackPressure();
+            }
+        } catch (RuntimeException | Error bug) {
+            fail(bug);
+        }
+    }
+
+    private void ended() {
+        hasEnded = true;
+        try {
+            if (!isDraining) {
+                lines.end();
+                callGathered();
+            }
+            write();
+        } catch (RuntimeException | Error bug) {
+            fail(bug);
+        }
+    }
+
+    /**
+     * Counts a line; false past the limit, where only the first excess line gets an error result.
+     */
+    private boolean admitLine() {
+        if (isDraining) {
+            return false;
+        }
+        lineCount++;
+        if (lineCount > batch.reader().limits().linesMax()) {
+            isDraining = true;
+            gather(batch.reader().lineTooMany());
+            return false;
+        }
+        return true;
+    }
+
+    private void gather(BatchItem item) {
+        gathered.add(item);
+        if (gathered.size() == LINES_PER_CALL) {
+            callGathered();
+        }
+    }
+
+    private void callGathered() {
+        if (gathered.isEmpty()) {
+            return;
+        }
+        Part part = new Part(gathered);
+        gathered = new ArrayList<>();
+        open.add(part);
+        linesInFlight += part.items.size();
+        context.caller().quota().owe(part.items.size() - paidLines);
+        paidLines = 0;
+        batch.call(
+                part.items,
+                replies -> {
+                    part.replies = Optional.of(replies);
+                    write();
+                });
+    }
+
+    /** Writes the available results in line order. */
+    private void write() {
+        try {
+            while (!open.isEmpty() && open.peek().replies.isPresent()) {
+                Part part = open.remove();
+                linesInFlight -= part.items.size();
+                if (!response.closed()) {
+                    response.write(batch.results().lines(part.items, part.replies.get()));
+                }
+            }
+            if (open.isEmpty() && (hasEnded || isDraining)) {
+                end();
+            } else {
+                applyBackPressure();
+            }
+        } catch (RuntimeException | Error bug) {
+            fail(bug);
+        }
+    }
+
+    private void end() {
+        if (!response.ended() && !response.closed()) {
+            response.end();
+            meter.answered(response.getStatusCode(), startNanos);
+        }
+        if (isDraining && hasEnded) {
+            request.connection().close();
+        }
+    }
+
+    /** Applies back-pressure by pausing or resuming the request. */
+    private void applyBackPressure() {
+        boolean isOver = isDraining || response.ended();
+        boolean isBlocked = !isOver && response.writeQueueFull();
+        int max = batch.reader().limits().linesInFlight();
+        if (!isPaused && !isOver && (isBlocked || linesInFlight >= max)) {
+            isPaused = true;
+            request.pause();
+        } else if (isPaused && (isOver || (!isBlocked && linesInFlight <= max / 2))) {
+            isPaused = false;
+            request.resume();
+        }
+    }
+
+    private void drain(int bytes) {
+        drainedBytes += bytes;
+        if (drainedBytes > DRAIN_BYTES_MAX) {
+            request.connection().close();
+        }
+    }
+
+    /** Sends an error response, or closes the connection if the headers have already been sent. */
+    private void fail(Throwable bug) {
+        if (response.headWritten()) {
+            InternalErrors.HTTP.add(bug);
+            request.connection().close();
+        } else {
+            response.setChunked(false);
+            meter.answered(Responder.fail(response, bug), startNanos);
+        }
+    }
+}

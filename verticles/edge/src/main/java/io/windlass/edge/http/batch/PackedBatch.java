@@ -1,0 +1,41 @@
+package io.windlass.edge.http.batch;
+
+import io.vertx.core.buffer.Buffer;
+import io.windlass.edge.json.JsonValues;
+import io.windlass.edge.request.BatchItem;
+import io.windlass.edge.request.ItemPacker;
+import java.io.IOException;
+
+/** A batch whose items are packed commands. */
+record PackedBatch<S>(BatchEndpoint<S> endpoint, ItemPacker<S> items)
+        implements ReadBatch, BatchReader.Items {
+    @Override
+    public void add(JsonValues in) throws IOException {
+        items.add(in);
+    }
+
+    @Override
+    public void add(BatchItem item) {
+        items.add(item);
+    }
+
+    @Override
+    public int count() {
+        return items.count();
+    }
+
+    @Override
+    public void call(Runnable onDone) {
+        endpoint.service().callPacked(endpoint.feature(), items.packed(), onDone);
+    }
+
+    @Override
+    public String position() {
+        return HighestPositions.of(items.outcomes());
+    }
+
+    @Override
+    public Buffer results() {
+        return endpoint.results().json(items);
+    }
+}

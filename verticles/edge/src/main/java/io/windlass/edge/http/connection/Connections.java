@@ -1,0 +1,191 @@
+package io.windlass.edge.http.connection;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.http.impl.HttpServerConnection;
+import io.windlass.edge.http.handler.Refusals;
+import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.listener.ConnectionBounds;
+import io.windlass.edge.listener.OpenConnections;
+import io.windlass.edge.listener.SlowClients;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Enforces the connection limits and timeouts of one HTTP server.
+ *
+ * <pre>
+ *   opened --header--> request --body--> served --answer--> idle --header--> request ...
+ *     |times.header      |times.body + 1 s a KiB             |times.idle
+ *     \--> closed        \--> 408, closed                    \--> closed
+ * </pre>
+ *
+ * <p>A client that pipelines requests must read the responses. Until it does, its input is not
+ * read, and it is closed as idle after {@code times.idle}.
+ *
+ * <p>The minimum body rate follows Apache's mod_reqtimeout. Timeouts are checked by a periodic
+ * sweep rather than a timer per request. Used on the server's loop.
+ */
+public final class Connections {
+    private static final int BYTES_PER_SECOND_MIN = 1_024;
+    private static final int CHECKS_PER_TIMEOUT = 4;
+    private static final long CHECK_MILLIS_MAX = 500;
+
+    /** The close code of a server that goes away (RFC 6455, section 7.4.1). */
+    private static final short GOING_AWAY = 1001;
+
+    private final Map<HttpConnection, State> states = new HashMap<>();
+    private final Set<ServerWebSocket> sockets = new HashSet<>();
+    private final OpenConnections open;
+    private final ConnectionBounds bounds;
+    private final HttpTimes times;
+
+    /**
+     * @param open the connection count of all servers of the node
+     * @param sizes the limits beyond which new connections are closed
+     */
+    public Connections(OpenConnections open, HttpSizes sizes, HttpTimes times) {
+        this.open = open;
+        this.bounds = sizes.bounds();
+        this.times = times;
+    }
+
+    private static final class State {
+        private Optional<HttpServerRequest> request = Optional.empty();
+        private final String address;
+        private boolean isIdle;
+        private long sinceNanos;
+
+        State(String address, long openedNanos) {
+            this.address = address;
+            sinceNanos = openedNanos;
+        }
+    }
+
+    public void opened(HttpConnection connection) {
+        connection.closeHandler(gone -> closed(connection));
+        String address = connection.remoteAddress().hostAddress();
+        states.put(connection, new State(address, System.nanoTime()));
+        if (!open.opened(address, bounds)) {
+            connection.close();
+        }
+    }
+
+    /** Called when the headers of a request have arrived. */
+    public void asked(HttpServerRequest request, long nanos) {
+        State state = states.get(request.connection());
+        if (state != null) {
+            state.request = Optional.of(request);
+            state.isIdle = false;
+            state.sinceNanos = nanos;
+        }
+    }
+
+    /** The interval at which {@link #look} has to be called, in milliseconds. */
+    public long lookMillis() {
+        Duration shortest = times.header();
+        for (Duration time : new Duration[] {times.body(), times.idle()}) {
+            shortest = time.compareTo(shortest) < 0 ? time : shortest;
+        }
+        return Math.max(1, Math.min(CHECK_MILLIS_MAX, shortest.toMillis() / CHECKS_PER_TIMEOUT));
+    }
+
+    /** Closes connections that have timed out. */
+    public void look(long nowNanos) {
+        for (Map.Entry<HttpConnection, State> entry : new ArrayList<>(states.entrySet())) {
+            look(entry.getKey(), entry.getValue(), nowNanos);
+        }
+    }
+
+    private void look(HttpConnection connection, State state, long nowNanos) {
+        long waited = nowNanos - state.sinceNanos;
+        if (state.request.isEmpty()) {
+            closeAfter(times.header(), waited, connection);
+            return;
+        }
+        HttpServerRequest request = state.request.get();
+        if (!request.isEnded()) {
+            Duration rate = Duration.ofSeconds(request.bytesRead() / BYTES_PER_SECOND_MIN);
+            if (waited > times.body().plus(rate).toNanos()) {
+                refuse(request);
+            }
+        } else if (state.isIdle) {
+            closeAfter(times.idle(), waited, connection);
+        } else if (request.response().ended()) {
+            state.isIdle = true;
+            state.sinceNanos = nowNanos;
+        }
+    }
+
+    private static void closeAfter(Duration limit, long waited, HttpConnection connection) {
+        if (waited <= limit.toNanos()) {
+            return;
+        }
+        Channel channel = channel(connection);
+        ChannelOutboundBuffer unread = channel.unsafe().outboundBuffer();
+        if (unread == null || unread.isEmpty()) {
+            connection.close();
+        } else {
+            SlowClients.close(channel);
+        }
+    }
+
+    private static void refuse(HttpServerRequest request) {
+        if (!request.response().ended()) {
+            Responder.send(request.response(), Refusals.ofSlowBody(request));
+        }
+        request.connection().close();
+    }
+
+    /**
+     * Upgrades a request to a WebSocket. The HTTP timeouts then no longer apply, and Vert.x no
+     * longer calls the HTTP connection's close handler.
+     */
+    public Future<ServerWebSocket> upgrade(HttpServerRequest request) {
+        State state = states.remove(request.connection());
+        Channel channel = channel(request);
+        if (state != null) {
+            // The listener must not keep the state, which refers to the whole HTTP connection.
+            String address = state.address;
+            channel.closeFuture().addListener(gone -> open.closed(address));
+        }
+        return SocketPings.upgrade(request, channel, times.idle())
+                .map(
+                        socket -> {
+                            FinishedHandshake.release(channel);
+                            sockets.add(socket);
+                            channel.closeFuture().addListener(gone -> sockets.remove(socket));
+                            return socket;
+                        });
+    }
+
+    /** Closes all WebSockets with the status "going away". */
+    public void leave() {
+        new ArrayList<>(sockets).forEach(socket -> socket.close(GOING_AWAY, "the node stops"));
+    }
+
+    /** Returns the underlying Netty channel. */
+    public static Channel channel(HttpServerRequest request) {
+        return channel(request.connection());
+    }
+
+    private static Channel channel(HttpConnection connection) {
+        return ((HttpServerConnection) connection).channelHandlerContext().channel();
+    }
+
+    private void closed(HttpConnection connection) {
+        State state = states.remove(connection);
+        if (state != null) {
+            open.closed(state.address);
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** HTTP connection management: limits, timeouts and WebSocket upgrades. */
+package io.windlass.edge.http.connection;

@@ -1,0 +1,63 @@
+package io.windlass.edge.http.endpoint;
+
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.http.handler.BodyLimit;
+import io.windlass.edge.http.handler.HttpHandler;
+import io.windlass.edge.http.handler.HttpMeters;
+import io.windlass.edge.http.handler.MediaTypes;
+import io.windlass.edge.http.handler.SharedHttp;
+import io.windlass.edge.request.EndpointCall;
+import io.windlass.edge.request.Gate;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.partition.Service;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Serves one endpoint of a feature over HTTP.
+ *
+ * @param call the endpoint
+ * @param gate admits or refuses callers
+ * @param body the body size limit
+ * @param rows the shape of the result, if it is a paginated list
+ */
+public record EndpointHandler<S>(
+        EndpointCall<S> call,
+        Gate gate,
+        HttpMeters.EndpointMeter meter,
+        BodyLimit body,
+        Optional<ListedRows.Shape> rows)
+        implements HttpHandler {
+
+    public static <S> EndpointHandler<S> of(
+            Feature<S> feature, Endpoint<S> endpoint, Service service, SharedHttp shared, int max) {
+        return new EndpointHandler<>(
+                EndpointCall.of(feature, endpoint, service),
+                new Gate(shared.callers()),
+                shared.meters().of(endpoint.method() + " " + endpoint.path(), service),
+                new BodyLimit(max, shared.bodies()),
+                ListedRows.Shape.of(endpoint));
+    }
+
+    @Override
+    public void open(HttpServerRequest request, List<String> path, long startNanos) {
+        Optional<RowFormat> format = rows.flatMap(shape -> RowFormat.of(request, shape));
+        if (format.isEmpty() || request.method().equals(HttpMethod.HEAD)) {
+            new Exchange(this, request, path, startNanos).begin();
+        } else {
+            ListedRows.Shape shape = rows.orElseThrow();
+            new RowExchange(this, shape, format.get(), request, startNanos).begin(path);
+        }
+    }
+
+    /** The media type of a success; a page of a list is JSON, whatever its rows are sent as. */
+    CharSequence mediaType() {
+        return rows.isPresent() ? MediaTypes.JSON : call.mediaType();
+    }
+
+    boolean hasBody() {
+        return call.endpoint().method().hasBody();
+    }
+}

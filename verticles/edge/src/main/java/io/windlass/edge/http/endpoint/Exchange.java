@@ -1,0 +1,118 @@
+package io.windlass.edge.http.endpoint;
+
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.access.Caller;
+import io.windlass.edge.http.handler.BodyCollector;
+import io.windlass.edge.http.handler.BodyLimit;
+import io.windlass.edge.http.handler.MediaTypes;
+import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.request.EndpointCall;
+import io.windlass.edge.request.Gate;
+import io.windlass.edge.request.Problem;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Reply;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * One request to an endpoint and its answer.
+ *
+ * <p>Used on the connection's event loop.
+ */
+final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
+    private static final CharSequence IDEMPOTENCY_KEY =
+            HttpHeaders.createOptimized("Idempotency-Key");
+
+    private final EndpointHandler<?> handler;
+    private final EndpointCall<?> call;
+    private final HttpServerRequest request;
+    private final List<String> path;
+    private final long startNanos;
+    private Optional<Caller> caller = Optional.empty();
+
+    Exchange(
+            EndpointHandler<?> handler,
+            HttpServerRequest request,
+            List<String> path,
+            long startNanos) {
+        this.handler = handler;
+        this.call = handler.call();
+        this.request = request;
+        this.path = path;
+        this.startNanos = startNanos;
+    }
+
+    void begin() {
+        Gate.Entry entry =
+                handler.gate().admit(Responder.authorization(request), call.endpoint().access());
+        if (entry instanceof Gate.Entry.In in) {
+            caller = Optional.of(in.caller());
+        }
+        Optional<Problem> refusal = entry.refusal().or(call::refusal);
+        BodyLimit limit = handler.hasBody() ? handler.body() : BodyLimit.NONE;
+        new BodyCollector(request, limit, this).begin(refusal);
+    }
+
+    @Override
+    public void body(byte[] bytes) {
+        if (bytes.length > 0 && !MediaTypes.isJson(request)) {
+            answer(MediaTypes.unsupported(request, "application/json"));
+        } else {
+            serve(bytes);
+        }
+    }
+
+    @Override
+    public void refused(Problem why) {
+        answer(why);
+    }
+
+    @Override
+    public void accept(Reply reply) {
+        try {
+            handler.meter()
+                    .answered(
+                            Responder.send(request.response(), reply, handler.mediaType()),
+                            startNanos);
+        } catch (RuntimeException | Error bug) {
+            fail(bug);
+        }
+    }
+
+    private void serve(byte[] bytes) {
+        try {
+            String query = request.query();
+            Caller known = caller.orElseThrow();
+            String parameters = query == null ? "" : query;
+            Read<Request> read =
+                    call.reader().read(known.tenant(), path, parameters, bytes, header());
+            call.serve(known, read, this).ifPresent(this::answer);
+        } catch (RuntimeException | Error bug) {
+            fail(bug);
+        }
+    }
+
+    /**
+     * Returns {@code Windlass-Position} for a read, or {@code Idempotency-Key} for a command with
+     * an id.
+     */
+    private Optional<String> header() {
+        if (call.reader().isReading()) {
+            return Optional.ofNullable(request.headers().get(Responder.POSITION));
+        }
+        return call.reader().hasId()
+                ? Optional.ofNullable(request.headers().get(IDEMPOTENCY_KEY))
+                : Optional.empty();
+    }
+
+    private void answer(Problem problem) {
+        handler.meter().answered(Responder.send(request.response(), problem), startNanos);
+    }
+
+    private void fail(Throwable bug) {
+        handler.meter().answered(Responder.fail(request.response(), bug), startNanos);
+    }
+}

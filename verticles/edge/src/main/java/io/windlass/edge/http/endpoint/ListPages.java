@@ -1,0 +1,106 @@
+package io.windlass.edge.http.endpoint;
+
+import io.windlass.edge.access.Caller;
+import io.windlass.edge.request.EndpointCall;
+import io.windlass.edge.request.Problem;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Reply;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Fetches the pages of a list endpoint in sequence.
+ *
+ * @param call the endpoint
+ * @param shape the shape of its list
+ * @param caller the authenticated caller
+ * @param path the path parameters
+ * @param seen the caller's {@code Windlass-Position}, if it sent one
+ */
+public record ListPages(
+        EndpointCall<?> call,
+        ListedRows.Shape shape,
+        Caller caller,
+        List<String> path,
+        Optional<String> seen) {
+    private static final byte[] NO_BODY = {};
+    private static final String LIMIT = "limit";
+
+    /** The page size for fetching a whole list. */
+    private static final String ROWS = "1000";
+
+    /** Receives a page. */
+    public interface Receiver {
+        /** A page and the reply that it came with. */
+        void page(ListedRows page, Reply reply);
+    }
+
+    /** Returns {@code query} with the bulk page size, if the endpoint accepts it. */
+    public String inLongPages(String query) {
+        boolean takesLimit =
+                call.endpoint().fields().stream()
+                        .anyMatch(
+                                field ->
+                                        field.name().equals(LIMIT)
+                                                && field.read(ROWS) instanceof Read.Good<?>);
+        return takesLimit ? without(query, LIMIT + "=") + LIMIT + "=" + ROWS : query;
+    }
+
+    /** Whether {@code query} has a {@code limit} parameter. */
+    static boolean hasLimit(String query) {
+        return query.startsWith(LIMIT + "=") || query.contains("&" + LIMIT + "=");
+    }
+
+    /**
+     * Fetches one page; calls either {@code receiver} or {@code onTrouble} once, on the caller's
+     * loop.
+     */
+    public void ask(String query, Receiver receiver, Consumer<Problem> onTrouble) {
+        call.serve(
+                        caller,
+                        call.reader().read(caller.tenant(), path, query, NO_BODY, seen),
+                        reply -> {
+                            if (reply.answer() instanceof Answer.Accepted accepted) {
+                                receiver.page(ListedRows.of(shape, accepted.document()), reply);
+                            } else {
+                                onTrouble.accept(Problem.of(reply.answer()));
+                            }
+                        })
+                .ifPresent(onTrouble);
+    }
+
+    /** Returns {@code query} with its cursor set to {@code cursor}. */
+    public static String at(String query, String cursor) {
+        return without(query, "cursor=") + "cursor=" + cursor;
+    }
+
+    /** Returns {@code query} changed to list the events after {@code cut}. */
+    public static String behind(String query, String cut) {
+        return without(without(query, "cursor="), "from=") + "from=" + cut;
+    }
+
+    private static String without(String query, String start) {
+        return Arrays.stream(query.split("&", -1))
+                .filter(pair -> !pair.isEmpty() && !pair.startsWith(start))
+                .map(pair -> pair + "&")
+                .collect(Collectors.joining());
+    }
+
+    /**
+     * Gets the events after a page that this caller has received. The page has the default length,
+     * so that the loop serves other requests in between.
+     */
+    public void follow(
+            String query,
+            ListedRows last,
+            Consumer<ListedRows> onPage,
+            Consumer<Problem> onTrouble) {
+        String next = behind(without(query, LIMIT + "="), last.cut());
+        boolean isBusy = last.rows().size() >= Followers.ROWS_MIN;
+        Followers.here().ask(this, next, isBusy, onPage, onTrouble);
+    }
+}

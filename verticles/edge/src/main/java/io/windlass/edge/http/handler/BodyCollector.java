@@ -1,0 +1,167 @@
+package io.windlass.edge.http.handler;
+
+import io.vertx.core.Handler;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.request.Problem;
+import io.windlass.edge.request.ProblemKind;
+import io.windlass.kernel.answer.Unavailable;
+import java.util.Optional;
+
+/**
+ * Collects the body of a request, or refuses it without reading it.
+ *
+ * <pre>
+ *   reading --end of body--> Receiver.body
+ *      |--refused from outside--> Receiver.refused, draining --the end--> served
+ *      \--too large--> Receiver.refused, draining --the end--> closed
+ *                                          \--much more--> closed
+ * </pre>
+ *
+ * <p>Used on the connection's event loop.
+ */
+public final class BodyCollector implements Handler<Buffer> {
+    private static final String CONTINUE = "100-continue";
+    private static final byte[] NOTHING = new byte[0];
+
+    /**
+     * Closing a socket with unread input can lose the response, so input is drained up to this
+     * limit.
+     */
+    private static final int DRAIN_BYTES_MAX = 1024 * 1024;
+
+    private final HttpServerRequest request;
+    private final BodyLimit limit;
+    private final Receiver receiver;
+    private Buffer body = Buffer.buffer(0);
+    private int reservedBytes;
+    private boolean isDraining;
+    private boolean closesAtEnd;
+    private int drainedBytes;
+
+    /** Receives either the body or a problem, exactly once. */
+    public interface Receiver {
+        /** Receives the complete body. */
+        void body(byte[] bytes);
+
+        /** Called if the body is refused; the receiver must respond now. */
+        void refused(Problem why);
+    }
+
+    /** Creates a collector; {@link #begin} starts it. */
+    public BodyCollector(HttpServerRequest request, BodyLimit limit, Receiver receiver) {
+        this.request = request;
+        this.limit = limit;
+        this.receiver = receiver;
+    }
+
+    /** Starts reading, unless {@code refusal} is present or the headers are unacceptable. */
+    public void begin(Optional<Problem> refusal) {
+        Optional<Problem> why = refusal.isPresent() ? refusal : unexpected(request);
+        why.ifPresent(this::refuse);
+        if (!isDraining && limit.isNone()) {
+            receiver.body(NOTHING);
+            return;
+        }
+        if (!isDraining && announcedBytes(request) > limit.bytesMax()) {
+            refuseSize();
+        }
+        boolean expectsContinue = !limit.isNone() && request.headers().contains(HttpHeaders.EXPECT);
+        if (isDraining && expectsContinue) {
+            // The client may or may not send the body, so the connection cannot be reused.
+            request.connection().close();
+            return;
+        }
+        if (expectsContinue) {
+            request.response().writeContinue();
+        }
+        request.handler(this);
+        request.endHandler(end -> ended());
+    }
+
+    /** The problem with a request's {@code Expect} header, if there is one. */
+    public static Optional<Problem> unexpected(HttpServerRequest request) {
+        String expected = request.headers().get(HttpHeaders.EXPECT);
+        return expected == null || CONTINUE.equalsIgnoreCase(expected)
+                ? Optional.empty()
+                : Optional.of(
+                        Problem.of(ProblemKind.EXPECTATION_FAILED, "remove the header Expect"));
+    }
+
+    @Override
+    public void handle(Buffer chunk) {
+        if (isDraining) {
+            drainedBytes += chunk.length();
+            if (drainedBytes > DRAIN_BYTES_MAX) {
+                request.connection().close();
+            }
+        } else if (body.length() + chunk.length() > limit.bytesMax()) {
+            refuseSize();
+        } else if (body.length() == 0) {
+            // Nearly every body comes in one piece.
+            body = chunk;
+        } else if (reservedBytes > 0 || tryReserve()) {
+            body.appendBuffer(chunk);
+        }
+    }
+
+    /**
+     * Reserves memory for the whole body; refuses the request and returns false if there is none.
+     */
+    private boolean tryReserve() {
+        long announced = announcedBytes(request);
+        int bytes = announced > 0 ? (int) announced : limit.bytesMax();
+        if (!limit.room().take(bytes)) {
+            refuse(
+                    Problem.of(
+                            new Unavailable(
+                                    Unavailable.Reason.OVERLOADED,
+                                    "too many large requests: send the same one again")));
+            return false;
+        }
+        reservedBytes = bytes;
+        // Keep the reservation until the response: the parsed request is about as large.
+        request.response().endHandler(answered -> releaseReservation());
+        request.exceptionHandler(gone -> releaseReservation());
+        body = Buffer.buffer((int) announced).appendBuffer(body);
+        return true;
+    }
+
+    private void releaseReservation() {
+        if (reservedBytes > 0) {
+            limit.room().giveBack(reservedBytes);
+            reservedBytes = 0;
+        }
+    }
+
+    /**
+     * The {@code Content-Length}, or 0 if absent. Netty has already rejected non-numeric values.
+     */
+    public static long announcedBytes(HttpServerRequest request) {
+        String length = request.headers().get(HttpHeaders.CONTENT_LENGTH);
+        return length == null ? 0 : Long.parseLong(length);
+    }
+
+    private void ended() {
+        if (!isDraining) {
+            Responder.attempt(request.response(), () -> receiver.body(body.getBytes()));
+        } else if (closesAtEnd) {
+            request.connection().close();
+        }
+    }
+
+    private void refuseSize() {
+        closesAtEnd = true;
+        request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+        refuse(Problem.ofLargeBody(limit.bytesMax()));
+    }
+
+    /** Responds early and discards the rest of the body. */
+    private void refuse(Problem problem) {
+        isDraining = true;
+        body = Buffer.buffer(0);
+        releaseReservation();
+        receiver.refused(problem);
+    }
+}

@@ -1,0 +1,24 @@
+package io.windlass.edge.http.handler;
+
+import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
+import java.util.Optional;
+
+/** Serves the requests to one path and method. Used on event loops. */
+public interface HttpHandler {
+    /**
+     * Begins to serve a request; answers it now or later, once.
+     *
+     * @param path the path parameters, in order
+     * @param startNanos the {@code System.nanoTime} at which the headers were read
+     */
+    void open(HttpServerRequest request, List<String> path, long startNanos);
+
+    /**
+     * The name under which the server records this handler's latency; empty if the handler records
+     * it.
+     */
+    default Optional<String> timedAs() {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,58 @@
+package io.windlass.edge.http.handler;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.windlass.edge.access.Callers;
+import io.windlass.edge.listener.BodyRoom;
+import io.windlass.edge.listener.OpenConnections;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * State shared by all HTTP servers of a node. Any thread.
+ *
+ * @param registry the registry exposed at {@code /metrics}
+ * @param meters the request meters
+ * @param callers authenticates clients
+ * @param connections counts open connections
+ * @param bodies the memory budget for request bodies
+ * @param more handlers that belong to no feature
+ */
+public record SharedHttp(
+        PrometheusMeterRegistry registry,
+        HttpMeters meters,
+        Callers callers,
+        OpenConnections connections,
+        BodyRoom bodies,
+        List<DescribedHandler> more) {
+
+    /**
+     * Creates the state and registers its meters.
+     *
+     * @param bodyBytesMax the total limit for all multi-chunk bodies
+     * @param all the connection count of all ports
+     */
+    public static SharedHttp of(
+            PrometheusMeterRegistry registry,
+            Callers callers,
+            int bodyBytesMax,
+            OpenConnections all) {
+        OpenConnections connections = all.part();
+        Gauge.builder("windlass.http.connections", connections, OpenConnections::count)
+                .description("Open connections of the HTTP port")
+                .register(registry);
+        BodyRoom bodies = new BodyRoom(bodyBytesMax);
+        Gauge.builder("windlass.http.body.bytes", bodies, BodyRoom::taken)
+                .description("Memory for request bodies and frames that come in several pieces")
+                .register(registry);
+        return new SharedHttp(
+                registry, new HttpMeters(registry), callers, connections, bodies, List.of());
+    }
+
+    /** Returns a copy with {@code handlers} added. */
+    public SharedHttp with(List<DescribedHandler> handlers) {
+        List<DescribedHandler> all = new ArrayList<>(more);
+        all.addAll(handlers);
+        return new SharedHttp(registry, meters, callers, connections, bodies, List.copyOf(all));
+    }
+}

@@ -1,0 +1,124 @@
+package io.windlass.edge.http.openapi;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The shared parts of all operations. */
+final class Common {
+    static final String POSITION = "Windlass-Position";
+    static final String REPLAYED = "Idempotency-Replayed";
+    private static final String RETRY_AFTER = "Retry-After";
+    private static final String POSITION_PATTERN = "^[0-9]+:[0-9]+(,[0-9]+:[0-9]+)*$";
+
+    /** Descriptions of a problem's string members. */
+    private static final Map<String, String> TEXTS =
+            new TreeMap<>(
+                    Map.of(
+                            "type", "The path of a page about the code.",
+                            "title", "The kind of problem, for people.",
+                            "detail", "What went wrong here, for people.",
+                            "code", "The kind of problem, for programs; later versions add some.",
+                            "instance", "The path of the affected resource.",
+                            "position", "The log position of the refusal.",
+                            "transaction_id", "The id of the transfer that was refused.",
+                            "available", "The funds available in the debited account.",
+                            "requested", "The money that the transfer asked for."));
+
+    private Common() {}
+
+    static ObjectNode reference(String place, String name) {
+        return Tree.object().put("$ref", "#/components/" + place + "/" + name);
+    }
+
+    static void schemas(ObjectNode schemas) {
+        problem(schemas.putObject("Problem"));
+    }
+
+    static void headers(ObjectNode headers) {
+        headers.putObject(POSITION)
+                .put(
+                        "description",
+                        "The newest position the answer depends on; of a batch the"
+                                + " highest of each partition.")
+                .putObject("schema")
+                .put("type", "string")
+                .put("pattern", POSITION_PATTERN)
+                .putArray("examples")
+                .add("1:18");
+        headers.putObject(REPLAYED)
+                .put(
+                        "description",
+                        "Present and true if the id was used before: this is the"
+                                + " first answer again.")
+                .putObject("schema")
+                .putArray("enum")
+                .add("true");
+        headers.putObject(RETRY_AFTER)
+                .put("description", "Seconds to wait before the next try.")
+                .putObject("schema")
+                .put("type", "integer")
+                .put("minimum", 1);
+    }
+
+    /** The response of one status, with every code it can have. */
+    static ObjectNode problem(List<Trouble> troubles) {
+        String description =
+                troubles.stream()
+                        .map(trouble -> "`" + trouble.code() + "`: " + trouble.title())
+                        .distinct()
+                        .collect(Collectors.joining("; "));
+        ObjectNode response = Tree.object().put("description", description);
+        int status = troubles.get(0).status();
+        if (status == 429 || status == 503) {
+            response.putObject("headers").set(RETRY_AFTER, reference("headers", RETRY_AFTER));
+        }
+        response.putObject("content")
+                .putObject("application/problem+json")
+                .set("schema", reference("schemas", "Problem"));
+        ArrayNode codes = response.putArray("x-windlass-codes");
+        new TreeSet<>(troubles.stream().map(Trouble::code).toList()).forEach(codes::add);
+        return response;
+    }
+
+    private static void problem(ObjectNode schema) {
+        schema.put("type", "object").put("description", "What went wrong (RFC 9457).");
+        ObjectNode members = schema.putObject("properties");
+        TEXTS.forEach(
+                (name, description) ->
+                        members.putObject(name)
+                                .put("type", "string")
+                                .put("description", description));
+        members.putObject("status")
+                .put("type", "integer")
+                .put("description", "The status of the response.");
+        members.putObject("version")
+                .put("type", "integer")
+                .put("format", "int64")
+                .put("description", "The version that the account has.");
+        members.putObject("differs")
+                .put("type", "array")
+                .put("description", "The fields that differ from the first request with this id.")
+                .putObject("items")
+                .put("type", "string");
+        words(members.putObject("outcome"), "not-executed", "rejected", "executed", "unknown");
+        words(members.putObject("retry"), "never", "same-id", "new-id", "later");
+        ObjectNode error = members.putObject("errors").put("type", "array").putObject("items");
+        error.put("type", "object");
+        ObjectNode parts = error.putObject("properties");
+        parts.putObject("pointer").put("type", "string");
+        parts.putObject("detail").put("type", "string");
+        ArrayNode required = schema.putArray("required");
+        List.of("type", "title", "status", "detail", "code", "outcome", "retry")
+                .forEach(required::add);
+    }
+
+    private static void words(ObjectNode schema, String... words) {
+        ArrayNode all = schema.putArray("enum");
+        List.of(words).forEach(all::add);
+    }
+}

@@ -1,0 +1,137 @@
+package io.windlass.edge.http.openapi;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.kernel.protocol.Page;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * Describes a path that is not a feature endpoint.
+ *
+ * @param tag its OpenAPI tag
+ * @param method the HTTP method
+ * @param path the path, with parameter names in braces
+ * @param summary a one-line description
+ * @param status the success status
+ * @param answer the media type of a success; empty if it has no body
+ * @param body the media type of the request's body; empty if it has none
+ * @param needed the required query parameters
+ * @param others the optional query parameters
+ */
+public record DescribedPath(
+        String tag,
+        String method,
+        String path,
+        String summary,
+        int status,
+        String answer,
+        String body,
+        List<String> needed,
+        List<String> others) {
+    /** The media type of JSON. */
+    public static final String JSON = "application/json";
+
+    private static final Pattern VALUE = Pattern.compile("\\{([^}]+)}");
+    private static final int OK = 200;
+    private static final int SWITCHING_PROTOCOLS = 101;
+
+    /**
+     * A path that answers with JSON and takes neither a body nor parameters.
+     *
+     * @param endpoint method and path, as {@code GET /v1/info}
+     */
+    public static DescribedPath of(String tag, String endpoint, String summary) {
+        String[] words = endpoint.split(" ", 2);
+        return new DescribedPath(
+                tag, words[0], words[1], summary, OK, JSON, "", List.of(), List.of());
+    }
+
+    /** The path of a page of a feature. */
+    static DescribedPath of(String feature, Page<?> page) {
+        Page.About about = page.about();
+        return of(feature, page.method() + " " + page.path(), about.summary())
+                .answers(OK, about.answer())
+                .takes(about.body())
+                .may(about.parameters().toArray(String[]::new));
+    }
+
+    /** Returns a copy with another success status and media type. */
+    public DescribedPath answers(int otherStatus, String type) {
+        return new DescribedPath(
+                tag, method, path, summary, otherStatus, type, body, needed, others);
+    }
+
+    /** Returns a copy that accepts a body of the media type {@code type}. */
+    public DescribedPath takes(String type) {
+        return new DescribedPath(tag, method, path, summary, status, answer, type, needed, others);
+    }
+
+    /** Returns a copy with the required query parameters {@code names}. */
+    public DescribedPath needs(String... names) {
+        return new DescribedPath(
+                tag, method, path, summary, status, answer, body, List.of(names), others);
+    }
+
+    /** Returns a copy with the optional query parameters {@code names}. */
+    public DescribedPath may(String... names) {
+        return new DescribedPath(
+                tag, method, path, summary, status, answer, body, needed, List.of(names));
+    }
+
+    /** Returns a copy with another HTTP method. */
+    public DescribedPath by(String otherMethod) {
+        return new DescribedPath(
+                tag, otherMethod, path, summary, status, answer, body, needed, others);
+    }
+
+    /** The operation of an OpenAPI document. */
+    ObjectNode operation() {
+        ObjectNode operation = Tree.object();
+        String name = method.toLowerCase(Locale.ROOT) + Names.subject(path);
+        operation.put("operationId", name).put("summary", summary);
+        operation.putArray("tags").add(tag);
+        VALUE.matcher(path)
+                .results()
+                .forEach(value -> parameter(operation, "path", value.group(1), true));
+        needed.forEach(one -> parameter(operation, "query", one, true));
+        others.forEach(one -> parameter(operation, "query", one, false));
+        if (!body.isEmpty()) {
+            content(operation.putObject("requestBody"), body);
+        }
+        responses(operation.putObject("responses"));
+        operation.putArray("security").addObject();
+        operation.withArray("security").addObject().putArray(OpenApi.KEY);
+        return operation;
+    }
+
+    private static void parameter(
+            ObjectNode operation, String place, String name, boolean isRequired) {
+        ObjectNode parameter = operation.withArray("parameters").addObject();
+        parameter.put("name", name).put("in", place).put("required", isRequired);
+        parameter.putObject("schema").put("type", "string");
+    }
+
+    private void responses(ObjectNode responses) {
+        ObjectNode usual = responses.putObject(Integer.toString(status));
+        boolean isSocket = status == SWITCHING_PROTOCOLS;
+        usual.put("description", isSocket ? "The WebSocket is open." : "Done, or found.");
+        if (!answer.isEmpty()) {
+            content(usual, answer);
+        }
+        responses
+                .putObject("default")
+                .put("description", "What went wrong.")
+                .putObject("content")
+                .putObject("application/problem+json")
+                .set("schema", Common.reference("schemas", "Problem"));
+    }
+
+    /** Adds the content of a body. */
+    private static void content(ObjectNode about, String type) {
+        ObjectNode schema = about.putObject("content").putObject(type).putObject("schema");
+        if (!type.equals(JSON)) {
+            schema.put("type", "string");
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.windlass.edge.http.openapi;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.kernel.feature.Feature;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Writes the document that describes all endpoints of some features. */
+public final class OpenApi {
+    static final String KEY = "key";
+    private static final String DESCRIPTION =
+            """
+            Amounts are decimal texts with at most the digits of their currency; times are RFC 3339
+            in UTC with nine digits; a position `<partition>:<sequence>` says where in the log an
+            answer stands. Every refusal is a problem document (RFC 9457) whose `outcome` says
+            whether something was executed and whose `retry` says what to do next. A request that
+            is sent again with the same id gets the first answer again. A later version may add
+            members to answers, so a client should ignore those that it does not know.""";
+
+    private final ObjectNode root = Tree.object();
+    private final ObjectNode paths;
+    private final ObjectNode responses;
+    private final Schemas schemas;
+    private final Sentences sentences = new Sentences();
+    private final Set<String> tags = new LinkedHashSet<>();
+
+    private OpenApi(String version) {
+        root.put("openapi", "3.1.0");
+        ObjectNode info = root.putObject("info");
+        info.put("title", "Windlass").put("version", version).put("description", DESCRIPTION);
+        info.putObject("license").put("name", "Apache-2.0").put("identifier", "Apache-2.0");
+        root.putArray("servers").addObject().put("url", "/");
+        root.putArray("tags");
+        paths = root.putObject("paths");
+        ObjectNode components = root.putObject("components");
+        schemas = new Schemas(components.putObject("schemas"));
+        Common.schemas(components.withObjectProperty("schemas"));
+        Common.headers(components.putObject("headers"));
+        responses = components.putObject("responses");
+        components
+                .putObject("securitySchemes")
+                .putObject(KEY)
+                .put("type", "http")
+                .put("scheme", "bearer")
+                .put("description", "A key of the node's settings; nodes without keys need none.");
+    }
+
+    /**
+     * The document in UTF-8.
+     *
+     * @param troubles every problem that the endpoints of a feature can answer with
+     * @param more additional paths that belong neither to a feature nor to {@link NodePaths}
+     */
+    public static byte[] of(
+            String version,
+            List<Feature<?>> features,
+            Function<Feature<?>, List<Trouble>> troubles,
+            List<DescribedPath> more) {
+        OpenApi document = new OpenApi(version);
+        features.forEach(feature -> document.add(feature, troubles.apply(feature)));
+        NodePaths.ALL.forEach(document::add);
+        more.forEach(document::add);
+        document.tags.forEach(tag -> document.root.withArray("tags").addObject().put("name", tag));
+        document.sentences.complete(document.root);
+        try {
+            return new ObjectMapper().writeValueAsBytes(document.root);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private <S> void add(Feature<S> feature, List<Trouble> troubles) {
+        tags.add(feature.name());
+        Map<Integer, List<Trouble>> byStatus = new TreeMap<>();
+        for (Trouble trouble : troubles) {
+            byStatus.merge(trouble.status(), List.of(trouble), OpenApi::joined);
+        }
+        byStatus.forEach(
+                (status, codes) ->
+                        responses.set(feature.name() + "-" + status, Common.problem(codes)));
+        TreeSet<Integer> statuses = new TreeSet<>(byStatus.keySet());
+        List<Operation> operations =
+                feature.endpoints().stream()
+                        .map(one -> new Operation(feature.name(), one, statuses, schemas))
+                        .toList();
+        // GET responses come first, so that a shared schema is named after the resource.
+        operations.forEach(Operation::nameWhatIsRead);
+        for (Operation operation : operations) {
+            ObjectNode path = paths.withObjectProperty(operation.endpoint().path());
+            String method = operation.endpoint().method().name().toLowerCase(Locale.ROOT);
+            path.set(method, operation.describe());
+        }
+        feature.pages().forEach(page -> add(DescribedPath.of(feature.name(), page)));
+        sentences.own(feature.name(), feature);
+        sentences.belong(
+                root.withObjectProperty("components").withObjectProperty("schemas"), feature);
+    }
+
+    private void add(DescribedPath path) {
+        tags.add(path.tag());
+        String method = path.method().toLowerCase(Locale.ROOT);
+        paths.withObjectProperty(path.path()).set(method, path.operation());
+    }
+
+    private static List<Trouble> joined(List<Trouble> some, List<Trouble> more) {
+        return Stream.concat(some.stream(), more.stream()).toList();
+    }
+}

@@ -1,0 +1,259 @@
+package io.windlass.edge.http.openapi;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.Result;
+import io.windlass.kernel.field.Shapes;
+import io.windlass.kernel.partition.Freshness;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Describes one endpoint.
+ *
+ * @param feature the name of its feature
+ * @param endpoint the endpoint
+ * @param statuses the HTTP statuses of all problems of the feature
+ * @param schemas collects the body schemas
+ */
+record Operation(String feature, Endpoint<?> endpoint, Set<Integer> statuses, Schemas schemas) {
+    private static final String JSON = "application/json";
+    private static final String LINES = "application/x-ndjson";
+    private static final String EVENTS = "text/event-stream";
+    private static final String MESSAGES =
+            "Messages as they happen; a WebSocket at this path delivers the same objects.";
+    private static final String TEXT = "text/plain";
+    private static final String ROWS = "All rows, in order.";
+    private static final String LINE_OF_RESULT =
+            "A line for each line of the request, in its order; each is one of the results above.";
+
+    /** Problems of every endpoint. */
+    private static final Set<Integer> ALWAYS = Set.of(400, 401, 403, 429, 500, 503);
+
+    /** Problems that only requests with a body can have. */
+    private static final Set<Integer> OF_BODIES = Set.of(413, 415);
+
+    private static final Set<Integer> OF_READING = Set.of(404, 410);
+
+    /** Problems of the edge itself that no endpoint of a feature has. */
+    private static final Set<Integer> OF_THE_EDGE = Set.of(405, 408, 414, 417, 426, 431);
+
+    ObjectNode describe() {
+        ObjectNode operation = Tree.object();
+        operation.put("operationId", Names.operation(endpoint)).put("summary", endpoint.summary());
+        operation.put("x-windlass-number", endpoint.number());
+        operation.put("description", "Scope: " + scopes() + ".");
+        operation.putArray("tags").add(feature);
+        parameters(operation);
+        body(operation);
+        responses(operation.putObject("responses"));
+        ArrayNode security = operation.putArray("security");
+        security.addObject();
+        security.addObject().putArray(OpenApi.KEY);
+        return operation;
+    }
+
+    private String scopes() {
+        return endpoint.access().scopes().stream()
+                .map(Endpoint.Scope::word)
+                .collect(Collectors.joining(" or "));
+    }
+
+    private void parameters(ObjectNode operation) {
+        for (Field<?> field : parameters().toList()) {
+            ObjectNode parameter = operation.withArray("parameters").addObject();
+            parameter.put("name", field.name());
+            parameter.put("in", field.place() == Field.Place.PATH ? "path" : "query");
+            parameter.put("required", FieldSchema.isRequired(field));
+            parameter.set("schema", FieldSchema.of(field));
+        }
+        if (endpoint.id().isPresent()) {
+            String same =
+                    "Supplies "
+                            + endpoint.id().get().name()
+                            + "; if both are sent, they must match.";
+            header(operation, "Idempotency-Key", same).put("type", "string");
+        }
+        if (Freshness.fields(endpoint).contains(Freshness.SEEN)) {
+            String seen =
+                    "Alternative to "
+                            + Freshness.SEEN.name()
+                            + ": the position from an earlier answer.";
+            header(operation, Freshness.HEADER, seen).setAll(FieldSchema.of(Freshness.SEEN));
+        }
+    }
+
+    /** Adds an optional header; returns its empty schema for the caller to fill. */
+    private static ObjectNode header(ObjectNode operation, String name, String description) {
+        ObjectNode header = operation.withArray("parameters").addObject();
+        header.put("name", name).put("in", "header").put("required", false);
+        return header.put("description", description).putObject("schema");
+    }
+
+    /** The path and query fields; for a batch, the path fields of its items. */
+    private Stream<Field<?>> parameters() {
+        return endpoint.verb() instanceof Verb.Batch<?> batch
+                ? batch.item().fields().stream().filter(f -> f.place() == Field.Place.PATH)
+                : Freshness.fields(endpoint).stream().filter(f -> f.place() != Field.Place.BODY);
+    }
+
+    private void body(ObjectNode operation) {
+        if (!endpoint.method().hasBody()) {
+            return;
+        }
+        if (endpoint.verb() instanceof Verb.Batch<?> batch) {
+            batch(operation.putObject("requestBody"), batch);
+            return;
+        }
+        List<Field<?>> fields = bodyFields(endpoint);
+        if (!fields.isEmpty()) {
+            ObjectNode body = operation.putObject("requestBody");
+            body.put("required", fields.stream().anyMatch(FieldSchema::isRequired));
+            ObjectNode json = body.putObject("content").putObject(JSON);
+            json.set("schema", request(fields));
+            json.set("example", FieldSchema.example(fields));
+        }
+    }
+
+    /** The schema of a request body; batch items share the schema of the single request. */
+    private ObjectNode request(List<Field<?>> fields) {
+        String name = Names.operation(endpoint);
+        return schemas.reference(
+                name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1) + "Request",
+                FieldSchema.body(fields));
+    }
+
+    private void batch(ObjectNode body, Verb.Batch<?> batch) {
+        List<Field<?>> fields = bodyFields(batch.item());
+        body.put("required", true);
+        ObjectNode content = body.putObject("content");
+        ObjectNode json = content.putObject(JSON);
+        ObjectNode schema = json.putObject("schema").put("type", "object");
+        ObjectNode list = schema.putObject("properties").putObject(batch.member());
+        list.put("type", "array").set("items", request(fields));
+        schema.putArray("required").add(batch.member());
+        json.putObject("example").putArray(batch.member()).add(FieldSchema.example(fields));
+        ObjectNode lines = content.putObject(LINES);
+        lines.putObject("schema")
+                .put("type", "string")
+                .put("description", "One item per line; results are streamed back line by line.");
+        lines.put("example", FieldSchema.example(fields) + "\n");
+    }
+
+    private static List<Field<?>> bodyFields(Endpoint<?> endpoint) {
+        return endpoint.fields().stream()
+                .filter(field -> field.place() == Field.Place.BODY)
+                .collect(Collectors.toList());
+    }
+
+    private void responses(ObjectNode responses) {
+        List<Answer.Success> successes =
+                endpoint.verb() instanceof Verb.Single<?> single
+                        ? single.successes()
+                        : List.of(Answer.Success.DONE);
+        successes.forEach(
+                kind -> success(responses.putObject(Integer.toString(kind.status())), kind));
+        for (int status : statuses) {
+            if (canHave(status)) {
+                responses.set(
+                        Integer.toString(status),
+                        Common.reference("responses", feature + "-" + status));
+            }
+        }
+    }
+
+    private void success(ObjectNode success, Answer.Success kind) {
+        success.put("description", kind.title());
+        ObjectNode headers = success.putObject("headers");
+        headers.set(Common.POSITION, Common.reference("headers", Common.POSITION));
+        if (endpoint.verb() instanceof Verb.Submit<?> && endpoint.id().isPresent()) {
+            headers.set(Common.REPLAYED, Common.reference("headers", Common.REPLAYED));
+        }
+        content(success.putObject("content"));
+    }
+
+    private void content(ObjectNode content) {
+        if (endpoint.verb() instanceof Verb.Converse<?> converse) {
+            messages(content.putObject(EVENTS), converse.messages());
+            return;
+        }
+        if (endpoint.verb() instanceof Verb.Watch<?> watch) {
+            messages(content.putObject(EVENTS), watch.messages());
+            return;
+        }
+        String type =
+                endpoint.verb() instanceof Verb.Single<?> single
+                        ? single.result().mediaType()
+                        : JSON;
+        boolean isRows = type.equals(LINES) || type.equals(TEXT);
+        if (isRows) {
+            content.putObject(type)
+                    .putObject("schema")
+                    .put("type", "string")
+                    .put("description", ROWS);
+        }
+        ObjectNode json = content.putObject(isRows ? JSON : type);
+        if (endpoint.verb() instanceof Verb.Batch<?> batch) {
+            Result item = BatchResult.of(batch.item());
+            describe(json, Result.of(Result.Member.of("results", Shapes.list(item))));
+            ObjectNode lines = content.putObject(LINES);
+            lines.putObject("schema").put("type", "string").put("description", LINE_OF_RESULT);
+            lines.put("example", ResultSchema.example(item) + "\n");
+        } else if (endpoint.verb() instanceof Verb.Single<?> single) {
+            describe(json, single.result());
+        }
+    }
+
+    private static void messages(ObjectNode events, List<Result> messages) {
+        events.putObject("schema").put("type", "string").put("description", MESSAGES);
+        events.put(
+                "example",
+                messages.stream()
+                        .map(message -> "data: " + ResultSchema.example(message) + "\n\n")
+                        .collect(Collectors.joining()));
+    }
+
+    private void describe(ObjectNode json, Result result) {
+        json.set("schema", answer(result));
+        json.set("example", ResultSchema.example(result));
+    }
+
+    /** Registers the response schema if this is a GET endpoint. */
+    void nameWhatIsRead() {
+        if (endpoint.method() == Endpoint.Method.GET
+                && endpoint.verb() instanceof Verb.Single<?> single) {
+            answer(single.result());
+        }
+    }
+
+    /** The response schema; for GET, it is named after the resource. */
+    private ObjectNode answer(Result result) {
+        String subject = Names.subject(endpoint.path());
+        boolean isReading = endpoint.method() == Endpoint.Method.GET;
+        return schemas.reference(
+                isReading ? subject : subject + "Answer",
+                ResultSchema.of(result, subject, schemas));
+    }
+
+    private boolean canHave(int status) {
+        boolean hasBody = endpoint.method().hasBody();
+        if (ALWAYS.contains(status) || (hasBody && OF_BODIES.contains(status))) {
+            return true;
+        }
+        if (endpoint.verb() instanceof Verb.Submit<?>
+                || endpoint.verb() instanceof Verb.Prepare<?>
+                || endpoint.verb() instanceof Verb.Run<?>) {
+            return !OF_THE_EDGE.contains(status);
+        }
+        boolean reads =
+                endpoint.verb() instanceof Verb.Ask<?> || endpoint.verb() instanceof Verb.Watch<?>;
+        return reads && OF_READING.contains(status);
+    }
+}

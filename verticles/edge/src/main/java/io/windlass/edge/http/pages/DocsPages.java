@@ -1,0 +1,175 @@
+package io.windlass.edge.http.pages;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerResponse;
+import io.windlass.edge.http.handler.DescribedHandler;
+import io.windlass.edge.http.handler.HttpHandler;
+import io.windlass.edge.http.handler.MediaTypes;
+import io.windlass.edge.http.handler.PathTrie;
+import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.request.Problem;
+import io.windlass.edge.request.ProblemKind;
+import io.windlass.kernel.feature.Feature;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Serves the manual, the OpenAPI document and Swagger UI. The UI comes from its WebJar, so nothing
+ * is fetched from other hosts. Used on event loops.
+ */
+public final class DocsPages {
+    private static final CharSequence CSS = HttpHeaders.createOptimized("text/css; charset=utf-8");
+    private static final CharSequence SCRIPT =
+            HttpHeaders.createOptimized("text/javascript; charset=utf-8");
+    private static final String ASSETS = "/docs/assets/{version}/";
+    private static final String WEBJAR = "META-INF/resources/webjars/swagger-ui/";
+    private static final String WEBJAR_VERSION =
+            "META-INF/maven/org.webjars/swagger-ui/pom.properties";
+
+    /** Swagger UI sets styles from its script. */
+    private static final String POLICY =
+            "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline';"
+                    + " img-src 'self' data:; connect-src 'self'; base-uri 'none';"
+                    + " form-action 'none'; frame-ancestors 'none'";
+
+    /** The manual is text and a style sheet. */
+    private static final String TEXT_POLICY =
+            "default-src 'none'; style-src 'self'; img-src 'self' data:; base-uri 'none';"
+                    + " form-action 'none'; frame-ancestors 'none'";
+
+    /** The version is part of the path, so a file under it never changes. */
+    private static final String FOR_EVER = "public, max-age=31536000, immutable";
+
+    static final String ASK_AGAIN = "no-cache";
+    private static final Problem NO_PAGE =
+            Problem.of(ProblemKind.NOT_FOUND, "the manual has no such page: see /docs/");
+
+    private final Vertx vertx;
+    private final NodeStatus status;
+    private final HttpHandler description;
+    private final String version = version();
+    private final Buffer page;
+    private final Map<String, Buffer> files = new ConcurrentHashMap<>();
+
+    /**
+     * Creates the documentation pages of a node.
+     *
+     * @param more handlers in addition to the feature and built-in ones
+     */
+    public DocsPages(
+            Vertx vertx,
+            NodeStatus status,
+            List<Feature<?>> features,
+            List<DescribedHandler> more) {
+        this.vertx = vertx;
+        this.status = status;
+        this.description = new DescriptionPage(vertx, status.version(), features, more);
+        this.page = Buffer.buffer(own("docs.html").toString().replace("{version}", version));
+    }
+
+    public void addTo(PathTrie<HttpHandler> handlers) {
+        handlers.add("GET", "/openapi.json", description);
+        HttpHandler docs = (request, path, startNanos) -> page(request.response());
+        handlers.add("GET", "/docs/api", docs);
+        // Kept for compatibility with the first release.
+        handlers.add("GET", "/docs", docs);
+        handlers.add(
+                "GET",
+                "/docs/",
+                (request, path, startNanos) -> manual(request.response(), "index"));
+        handlers.add(
+                "GET",
+                "/docs/{page}",
+                (request, path, startNanos) -> manual(request.response(), path.get(0)));
+        asset(handlers, "swagger-ui.css", CSS, WEBJAR + version + "/swagger-ui.css");
+        asset(handlers, "swagger-ui-bundle.js", SCRIPT, WEBJAR + version + "/swagger-ui-bundle.js");
+        asset(handlers, "docs.js", SCRIPT, "io/windlass/edge/http/pages/docs.js");
+    }
+
+    private void page(HttpServerResponse response) {
+        response.putHeader("Content-Security-Policy", POLICY);
+        response.putHeader(HttpHeaders.CACHE_CONTROL, ASK_AGAIN);
+        Responder.send(response, 200, MediaTypes.HTML, page);
+    }
+
+    private void manual(HttpServerResponse response, String name) {
+        vertx.executeBlocking(() -> status.manual(name), false)
+                .onSuccess(
+                        found ->
+                                found.ifPresentOrElse(
+                                        html -> text(response, html),
+                                        () -> Responder.send(response, NO_PAGE)))
+                .onFailure(bug -> Responder.fail(response, bug));
+    }
+
+    private static void text(HttpServerResponse response, String html) {
+        response.putHeader("Content-Security-Policy", TEXT_POLICY);
+        response.putHeader(HttpHeaders.CACHE_CONTROL, ASK_AGAIN);
+        Responder.send(response, 200, MediaTypes.HTML, Buffer.buffer(html));
+    }
+
+    private void asset(
+            PathTrie<HttpHandler> handlers, String name, CharSequence type, String resource) {
+        handlers.add(
+                "GET",
+                ASSETS + name,
+                (request, path, startNanos) -> {
+                    if (path.get(0).equals(version)) {
+                        asset(request.response(), type, resource);
+                    } else {
+                        Responder.send(
+                                request.response(),
+                                Problem.of(ProblemKind.NOT_FOUND, "this node has " + version));
+                    }
+                });
+    }
+
+    /** Serves a cached asset. Assets can be megabytes, so a worker unpacks them. */
+    private void asset(HttpServerResponse response, CharSequence type, String resource) {
+        vertx.executeBlocking(() -> files.computeIfAbsent(resource, DocsPages::read), false)
+                .onSuccess(
+                        file -> {
+                            response.putHeader(HttpHeaders.CACHE_CONTROL, FOR_EVER);
+                            response.putHeader("X-Content-Type-Options", "nosniff");
+                            Responder.send(response, 200, type, file);
+                        })
+                .onFailure(bug -> Responder.fail(response, bug));
+    }
+
+    private static String version() {
+        Properties properties = new Properties();
+        try (InputStream in = open(WEBJAR_VERSION)) {
+            properties.load(in);
+            return properties.getProperty("version");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Buffer own(String name) {
+        return read("io/windlass/edge/http/pages/" + name);
+    }
+
+    private static Buffer read(String resource) {
+        try (InputStream in = open(resource)) {
+            return Buffer.buffer(in.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static InputStream open(String resource) throws IOException {
+        InputStream in = DocsPages.class.getClassLoader().getResourceAsStream(resource);
+        if (in == null) {
+            throw new IOException("the build has left out " + resource);
+        }
+        return in;
+    }
+}

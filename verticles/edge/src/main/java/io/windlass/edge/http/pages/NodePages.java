@@ -1,0 +1,86 @@
+package io.windlass.edge.http.pages;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
+import io.windlass.edge.http.connection.Connections;
+import io.windlass.edge.http.handler.HttpHandler;
+import io.windlass.edge.http.handler.MediaTypes;
+import io.windlass.edge.http.handler.PathTrie;
+import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.http.handler.SharedHttp;
+import io.windlass.edge.json.JsonWriter;
+import io.windlass.edge.request.Problem;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.feature.Feature;
+import java.util.List;
+import java.util.Optional;
+
+/** The public pages of every node. Used on event loops. */
+public final class NodePages {
+    private static final Document LIVE = out -> out.text("status", "live");
+    private static final Document READY = out -> out.text("status", "ready");
+
+    /** The console's content security policy: it loads only same-origin resources. */
+    private static final String OWN_FILES_ONLY = "default-src 'self'";
+
+    private final Vertx vertx;
+    private final NodeStatus status;
+    private final SharedHttp shared;
+    private final List<Feature<?>> features;
+
+    public NodePages(Vertx vertx, NodeStatus status, SharedHttp shared, List<Feature<?>> features) {
+        this.vertx = vertx;
+        this.status = status;
+        this.shared = shared;
+        this.features = features;
+    }
+
+    public void addTo(PathTrie<HttpHandler> handlers, Connections connections) {
+        status.console().forEach(asset -> add(handlers, asset.path(), page(asset)));
+        handlers.add("GET", "/v1/console/live", new LiveHandler(vertx, status, connections));
+        add(handlers, "/health/live", response -> json(response, LIVE));
+        add(handlers, "/health/ready", this::ready);
+        add(handlers, "/v1/info", response -> json(response, status.info()));
+        add(handlers, "/metrics", this::metrics);
+        new GuardedPages(status, shared.callers()).addTo(handlers);
+        handlers.add("GET", "/problems/{code}", new ProblemPages(features));
+    }
+
+    private static void add(PathTrie<HttpHandler> handlers, String path, Page page) {
+        handlers.add("GET", path, (request, values, startNanos) -> page.send(request.response()));
+    }
+
+    private static Page page(Asset asset) {
+        return response -> {
+            response.putHeader("Content-Security-Policy", OWN_FILES_ONLY);
+            Responder.send(response, 200, asset.type(), asset.bytes());
+        };
+    }
+
+    private void ready(HttpServerResponse response) {
+        Optional<Unavailable> trouble = status.trouble();
+        if (trouble.isPresent()) {
+            Responder.send(response, Problem.of(trouble.get()));
+        } else {
+            json(response, READY);
+        }
+    }
+
+    /** Scrapes on a worker, because rendering all series takes milliseconds. */
+    private void metrics(HttpServerResponse response) {
+        vertx.executeBlocking(() -> Buffer.buffer(shared.registry().scrape()), false)
+                .onSuccess(text -> Responder.send(response, 200, MediaTypes.METRICS, text))
+                .onFailure(bug -> Responder.fail(response, bug));
+    }
+
+    static void json(HttpServerResponse response, Document document) {
+        Responder.send(response, 200, MediaTypes.JSON, JsonWriter.write(document));
+    }
+
+    /** A page without parameters. */
+    private interface Page {
+        void send(HttpServerResponse response);
+    }
+}

@@ -1,0 +1,62 @@
+package io.windlass.edge.http.pages;
+
+import io.vertx.core.Future;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Unavailable;
+import java.util.List;
+import java.util.Optional;
+
+/** The state of a node for its pages; implemented by the server. Any thread. */
+public interface NodeStatus {
+    /** The version of the node's software. */
+    String version();
+
+    /** The body of {@code GET /v1/info}. */
+    Document info();
+
+    /** The files of the node's console, its page at {@code /} among them. */
+    default List<Asset> console() {
+        return List.of();
+    }
+
+    /**
+     * A page of the manual as HTML; {@code index} names the table of contents. May take
+     * milliseconds, so call it on a worker thread.
+     */
+    default Optional<String> manual(String page) {
+        return Optional.empty();
+    }
+
+    /** The counters that the console draws, since the node's start. */
+    default Document live() {
+        return out -> {};
+    }
+
+    /**
+     * The digest of a partition's committed rows: replicas at the same position have the same one.
+     * Empty if the node has no such partition.
+     */
+    Optional<Document> digest(String partition);
+
+    /**
+     * Transfers leadership of this node's partitions to nodes that are ready, and returns the
+     * resulting leaders.
+     */
+    Future<Document> handOver();
+
+    /**
+     * Removes a permanently stopped {@code node} from the groups that this node leads, and returns
+     * the partitions that it no longer belongs to.
+     */
+    Future<Document> remove(String node);
+
+    /**
+     * Raises the event format to the newest that all nodes can read. Returns that format, or the
+     * reason why it cannot be raised now.
+     */
+    Future<Answer> raiseFormat();
+
+    /** The reason why the node cannot serve yet or any more; empty when it is ready. */
+    Optional<Unavailable> trouble();
+}

@@ -1,0 +1,117 @@
+package io.windlass.edge.http.pages;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.access.Caller;
+import io.windlass.edge.http.handler.BodyCollector;
+import io.windlass.edge.http.handler.BodyLimit;
+import io.windlass.edge.http.handler.HttpHandler;
+import io.windlass.edge.http.handler.HttpMeters;
+import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.http.handler.SharedHttp;
+import io.windlass.edge.request.Gate;
+import io.windlass.edge.request.Problem;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.partition.Service;
+import io.windlass.kernel.protocol.Page;
+import io.windlass.kernel.protocol.PageAnswer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Serves a {@link Page} of a feature. Used on event loops.
+ *
+ * @param feature the feature that owns the page
+ * @param gate checks callers if the page requires a scope
+ * @param body the body size limit
+ */
+public record PageHandler<S>(
+        Feature<S> feature,
+        Page<S> page,
+        Service service,
+        Gate gate,
+        HttpMeters.EndpointMeter meter,
+        BodyLimit body)
+        implements HttpHandler {
+    /** Forbids scripts and all subresources, because these pages show user-supplied text. */
+    private static final String NOTHING_ELSE =
+            "default-src 'none'; frame-ancestors 'none'; base-uri 'none'";
+
+    public static <S> PageHandler<S> of(
+            Feature<S> feature, Page<S> page, Service service, SharedHttp shared) {
+        return new PageHandler<>(
+                feature,
+                page,
+                service,
+                new Gate(shared.callers()),
+                shared.meters().of(page.method() + " " + page.path(), service),
+                page.method().hasBody()
+                        ? new BodyLimit(Page.BODY_BYTES_MAX, shared.bodies())
+                        : BodyLimit.NONE);
+    }
+
+    @Override
+    public void open(HttpServerRequest request, List<String> path, long startNanos) {
+        Optional<Gate.Entry> entry =
+                page.scope().map(scope -> gate.admit(Responder.authorization(request), scope));
+        int tenant =
+                entry.filter(Gate.Entry.In.class::isInstance)
+                        .map(in -> ((Gate.Entry.In) in).caller())
+                        .map(Caller::tenant)
+                        .orElse(0);
+        new BodyCollector(
+                        request,
+                        body,
+                        new BodyCollector.Receiver() {
+                            @Override
+                            public void body(byte[] bytes) {
+                                serve(
+                                        new PageVisit(request, tenant, path, bytes, service),
+                                        startNanos);
+                            }
+
+                            @Override
+                            public void refused(Problem why) {
+                                meter.answered(Responder.send(request.response(), why), startNanos);
+                            }
+                        })
+                .begin(entry.flatMap(Gate.Entry::refusal));
+    }
+
+    private void serve(PageVisit visit, long startNanos) {
+        Responder.attempt(
+                visit.http().response(),
+                () -> {
+                    Page.Reading<S> reading = page.reader().read(visit);
+                    service.call(
+                            feature,
+                            reading.verb(),
+                            visit,
+                            reply ->
+                                    Responder.attempt(
+                                            visit.http().response(),
+                                            () ->
+                                                    meter.answered(
+                                                            send(visit, reading, reply),
+                                                            startNanos)));
+                });
+    }
+
+    private static int send(PageVisit visit, Page.Reading<?> reading, Reply reply) {
+        Optional<PageAnswer> shown = reading.shown().apply(reply.answer());
+        if (shown.isEmpty()) {
+            return Responder.send(visit.http().response(), reply);
+        }
+        PageAnswer answer = shown.get();
+        answer.headers().forEach(visit.http().response()::putHeader);
+        visit.http().response().putHeader("Content-Security-Policy", NOTHING_ELSE);
+        visit.http().response().putHeader("Cache-Control", "no-store");
+        Responder.send(
+                visit.http().response(),
+                answer.status(),
+                answer.type(),
+                Buffer.buffer(answer.body()));
+        return answer.status();
+    }
+}

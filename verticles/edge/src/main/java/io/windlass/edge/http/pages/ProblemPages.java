@@ -1,0 +1,69 @@
+package io.windlass.edge.http.pages;
+
+import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.http.handler.HttpHandler;
+import io.windlass.edge.http.handler.MediaTypes;
+import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.http.openapi.Trouble;
+import io.windlass.edge.json.JsonWriter;
+import io.windlass.edge.request.Problem;
+import io.windlass.edge.request.ProblemKind;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.field.Field;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Serves the description of each problem code. Immutable. */
+final class ProblemPages implements HttpHandler {
+    private final Map<String, ProblemKind> kinds = new TreeMap<>();
+
+    ProblemPages(List<? extends Feature<?>> features) {
+        ProblemKind.ofTheEdge().forEach(this::add);
+        features.forEach(feature -> kinds(feature).forEach(this::add));
+    }
+
+    @Override
+    public void open(HttpServerRequest request, List<String> path, long startNanos) {
+        Optional<ProblemKind> kind = find(path.get(0));
+        if (kind.isPresent()) {
+            Responder.send(request.response(), 200, MediaTypes.JSON, JsonWriter.write(kind.get()));
+        } else {
+            Responder.send(
+                    request.response(),
+                    Problem.of(ProblemKind.NOT_FOUND, "no problem has this code"));
+        }
+    }
+
+    Optional<ProblemKind> find(String code) {
+        return Optional.ofNullable(kinds.get(code));
+    }
+
+    /** The problems with which the endpoints of a feature can answer. */
+    static List<Trouble> troubles(Feature<?> feature) {
+        return Stream.concat(ProblemKind.ofTheEdge().stream(), kinds(feature).stream())
+                .map(kind -> new Trouble(kind.status(), kind.code(), kind.title()))
+                .distinct()
+                .toList();
+    }
+
+    private static List<ProblemKind> kinds(Feature<?> feature) {
+        List<ProblemKind> kinds = new ArrayList<>();
+        feature.rejections().forEach(rejection -> kinds.add(ProblemKind.of(rejection)));
+        feature.malformedCodes().forEach(code -> kinds.add(ProblemKind.ofMalformed(code)));
+        for (Endpoint<?> endpoint : feature.endpoints()) {
+            for (Field<?> field : endpoint.fields()) {
+                kinds.add(ProblemKind.ofMalformed(field.missingCode()));
+            }
+        }
+        return kinds;
+    }
+
+    private void add(ProblemKind kind) {
+        kinds.putIfAbsent(kind.code(), kind);
+    }
+}

@@ -1,0 +1,22 @@
+package io.windlass.edge.http.push;
+
+import io.vertx.core.buffer.Buffer;
+import io.windlass.edge.json.JsonWriter;
+import io.windlass.kernel.answer.Document;
+
+/**
+ * Renders messages as JSON, caching the last so that a broadcast is rendered once. Used on one
+ * event loop.
+ */
+final class Rendering {
+    private Document newest;
+    private Buffer text;
+
+    Buffer of(Document message) {
+        if (message != newest) {
+            text = JsonWriter.write(message);
+            newest = message;
+        }
+        return text;
+    }
+}

@@ -1,0 +1,98 @@
+package io.windlass.edge.http.push;
+
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.http.connection.Connections;
+import io.windlass.edge.http.handler.HttpHandler;
+import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.http.handler.SharedHttp;
+import io.windlass.edge.request.Problem;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.partition.Service;
+import java.util.List;
+
+/**
+ * Serves a watch endpoint over a WebSocket (RFC 6455) if the client requests one, else as
+ * server-sent events (HTML Living Standard, section 9.2).
+ *
+ * @param reader reads requests to the endpoint
+ */
+public record WatchHandler<S>(
+        Feature<S> feature,
+        Verb.Watch<S> verb,
+        Service service,
+        StreamReader reader,
+        Connections connections,
+        Rendering rendering)
+        implements HttpHandler {
+
+    /** Creates the handler for a watch endpoint. */
+    public static <S> WatchHandler<S> of(
+            Feature<S> feature,
+            Endpoint<S> endpoint,
+            Verb.Watch<S> verb,
+            Service service,
+            SharedHttp shared,
+            Connections connections) {
+        StreamReader reader = StreamReader.of(endpoint, service, shared);
+        return new WatchHandler<>(feature, verb, service, reader, connections, new Rendering());
+    }
+
+    @Override
+    public void open(HttpServerRequest request, List<String> path, long startNanos) {
+        reader.read(request, path).ifPresent(read -> open(request, verb.reader().read(read)));
+    }
+
+    private void open(HttpServerRequest request, Read<Verb.Watching<S>> read) {
+        if (read instanceof Read.Bad<Verb.Watching<S>> bad) {
+            Responder.send(request.response(), Problem.of(bad.why()));
+            return;
+        }
+        Verb.Watching<S> watching = ((Read.Good<Verb.Watching<S>>) read).value();
+        // A connection can only become a WebSocket while its request has not ended.
+        request.pause();
+        service.ask(
+                feature,
+                watching.first(),
+                reply -> {
+                    request.resume();
+                    Responder.attempt(request.response(), () -> answer(request, watching, reply));
+                });
+    }
+
+    private void answer(HttpServerRequest request, Verb.Watching<S> watching, Reply reply) {
+        if (reply.isAccepted()) {
+            begin(request, watching);
+        } else {
+            Responder.send(request.response(), reply);
+        }
+    }
+
+    private void begin(HttpServerRequest request, Verb.Watching<S> watching) {
+        if (request.response().closed()) {
+            // The client has already disconnected, so a close handler would never run.
+            return;
+        }
+        if (request.canUpgradeToWebSocket()) {
+            connections
+                    .upgrade(request)
+                    .onSuccess(socket -> begin(new NewsLine.OfSocket(socket), watching))
+                    .onFailure(trouble -> request.connection().close());
+        } else {
+            NewsLine events = NewsLine.OfEvents.on(request.response());
+            if (request.method().equals(HttpMethod.HEAD)) {
+                events.end();
+            } else {
+                begin(events, watching);
+            }
+        }
+    }
+
+    private void begin(NewsLine line, Verb.Watching<S> watching) {
+        new NewsFeed(line, rendering).begin(onNews -> service.watch(feature, watching, onNews));
+    }
+}

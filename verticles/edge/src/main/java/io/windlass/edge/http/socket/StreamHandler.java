@@ -1,0 +1,58 @@
+package io.windlass.edge.http.socket;
+
+import io.netty.channel.Channel;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.access.Callers;
+import io.windlass.edge.http.connection.Connections;
+import io.windlass.edge.http.handler.HttpHandler;
+import io.windlass.edge.http.handler.PathTrie;
+import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.request.Gate;
+import io.windlass.edge.request.Problem;
+import io.windlass.edge.request.ProblemKind;
+import java.util.List;
+
+/** Upgrades requests for {@code /v1/stream} to WebSockets (RFC 6455). */
+public final class StreamHandler implements HttpHandler {
+    private final PathTrie<HttpHandler> handlers;
+    private final Gate gate;
+    private final StreamLimits limits;
+    private final Connections connections;
+
+    /** Serves the handlers of {@code handlers} that belong to endpoints. */
+    public StreamHandler(
+            PathTrie<HttpHandler> handlers,
+            Callers callers,
+            StreamLimits limits,
+            Connections connections) {
+        this.handlers = handlers;
+        this.gate = new Gate(callers);
+        this.limits = limits;
+        this.connections = connections;
+    }
+
+    @Override
+    public void open(HttpServerRequest request, List<String> path, long startNanos) {
+        if (!request.canUpgradeToWebSocket()) {
+            request.response()
+                    .putHeader(HttpHeaders.UPGRADE, "websocket")
+                    .putHeader(HttpHeaders.CONNECTION, HttpHeaders.UPGRADE);
+            Responder.send(
+                    request.response(),
+                    Problem.of(ProblemKind.UPGRADE_REQUIRED, "open a WebSocket here"));
+            return;
+        }
+        Gate.Entry entry = gate.identify(Responder.authorization(request));
+        if (entry instanceof Gate.Entry.Out out) {
+            Responder.send(request.response(), out.why());
+            return;
+        }
+        StreamService service = new StreamService(handlers, ((Gate.Entry.In) entry).caller());
+        Channel channel = Connections.channel(request);
+        connections
+                .upgrade(request)
+                .onSuccess(socket -> new StreamSocket(channel, socket, service, limits).begin())
+                .onFailure(trouble -> request.connection().close());
+    }
+}

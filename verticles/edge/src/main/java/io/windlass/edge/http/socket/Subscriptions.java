@@ -1,0 +1,195 @@
+package io.windlass.edge.http.socket;
+
+import io.windlass.edge.access.Caller;
+import io.windlass.edge.http.endpoint.EndpointHandler;
+import io.windlass.edge.http.endpoint.ListPages;
+import io.windlass.edge.http.endpoint.ListedRows;
+import io.windlass.edge.http.endpoint.PollBackoff;
+import io.windlass.edge.http.handler.HttpHandler;
+import io.windlass.edge.http.handler.PathTrie;
+import io.windlass.edge.request.Gate;
+import io.windlass.edge.request.Problem;
+import io.windlass.edge.request.ProblemKind;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.field.FieldType;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The event subscriptions of one WebSocket client, active until it unsubscribes or disconnects:
+ *
+ * <pre>
+ *   {"op":"subscribe","id":"s1","features":["wallet"],"from":"1:1,2:44","types":"Transferred"}
+ *   {"op":"event","id":"s1","cut":"1:5,2:44","position":"1:5",...}
+ *   {"op":"unsubscribe","id":"s1"}
+ * </pre>
+ *
+ * <p>Used on the connection's event loop.
+ */
+final class Subscriptions {
+    private static final String SUBSCRIBE = "subscribe";
+    private static final String UNSUBSCRIBE = "unsubscribe";
+    private static final String PATH = "/v1/events";
+    private static final int COUNT_MAX = 16;
+    private static final int UNAVAILABLE = 503;
+
+    private final PathTrie<HttpHandler> handlers;
+    private final Caller caller;
+    private final Map<String, Subscription> open = new HashMap<>();
+
+    /** The output side of the connection. */
+    interface Outlet {
+        /** Sends a message; nothing happens if the client has gone. */
+        void send(Document message);
+
+        /** Whether the write queue is full. */
+        boolean isFull();
+
+        /** Whether the client has disconnected. */
+        boolean isClosed();
+    }
+
+    Subscriptions(PathTrie<HttpHandler> handlers, Caller caller) {
+        this.handlers = handlers;
+        this.caller = caller;
+    }
+
+    /** Whether {@code message} is a subscribe or unsubscribe request. */
+    static boolean isAbout(Map<String, Object> message) {
+        return SUBSCRIBE.equals(message.get("op")) || UNSUBSCRIBE.equals(message.get("op"));
+    }
+
+    /** Starts or ends a subscription; returns a problem if it is refused. */
+    Optional<Problem> take(Map<String, Object> message, String id, Outlet outlet) {
+        if (UNSUBSCRIBE.equals(message.get("op"))) {
+            Optional.ofNullable(open.remove(id)).ifPresent(Subscription::end);
+            return Optional.empty();
+        }
+        if (open.containsKey(id) || open.size() == COUNT_MAX) {
+            return invalid("id", "a connection has 16 subscriptions at most, each with its own id");
+        }
+        String query =
+                parameter(message, "from")
+                        + parameter(message, "types")
+                        + parameter(message, "account_id");
+        Optional<Problem> outOfReach = Gate.refuse(caller, PATH, query);
+        if (outOfReach.isPresent()) {
+            return outOfReach;
+        }
+        if (!(handlers.find("GET", PATH) instanceof PathTrie.Match.Found<HttpHandler> found)
+                || !(found.target() instanceof EndpointHandler<?> handler)) {
+            return Optional.of(Problem.of(ProblemKind.NOT_FOUND, "there are no events here"));
+        }
+        String feature = handler.call().feature().name();
+        Object wanted = message.getOrDefault("features", List.of(feature));
+        if (!List.of(feature).equals(wanted)) {
+            return invalid("features", "features must be [\"" + feature + "\"]");
+        }
+        Optional<Problem> refusal = Gate.refuse(caller, handler.call().endpoint().access());
+        if (refusal.isPresent()) {
+            return refusal;
+        }
+        ListPages pages =
+                new ListPages(
+                        handler.call(),
+                        handler.rows().orElseThrow(),
+                        caller,
+                        List.of(),
+                        Optional.empty());
+        Subscription subscription = new Subscription(id, pages, outlet);
+        open.put(id, subscription);
+        subscription.next(query);
+        return Optional.empty();
+    }
+
+    private static Optional<Problem> invalid(String field, String detail) {
+        return Optional.of(Problem.of(new Malformed(FieldType.INVALID_FIELD, field, detail)));
+    }
+
+    private static String parameter(Map<String, Object> message, String name) {
+        Object value = message.get(name);
+        if (value instanceof List<?> items) {
+            value = String.join(",", items.stream().map(String::valueOf).toList());
+        }
+        return value == null
+                ? ""
+                : name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8) + "&";
+    }
+
+    private final class Subscription {
+        private final String id;
+        private final ListPages pages;
+        private final Outlet outlet;
+        private final PollBackoff pauses = new PollBackoff();
+        private Optional<ListedRows> last = Optional.empty();
+        private boolean hasEnded;
+
+        Subscription(String id, ListPages pages, Outlet outlet) {
+            this.id = id;
+            this.pages = pages;
+            this.outlet = outlet;
+        }
+
+        void end() {
+            hasEnded = true;
+        }
+
+        void next(String query) {
+            if (hasEnded || outlet.isClosed()) {
+                return;
+            }
+            if (outlet.isFull()) {
+                pauses.polled(0);
+                pauses.after(() -> next(query));
+                return;
+            }
+            if (last.isPresent()) {
+                pages.follow(
+                        query,
+                        last.get(),
+                        page -> send(query, page),
+                        problem -> fail(query, problem));
+            } else {
+                pages.ask(
+                        query, (page, reply) -> send(query, page), problem -> fail(query, problem));
+            }
+        }
+
+        private void send(String query, ListedRows page) {
+            if (hasEnded) {
+                return;
+            }
+            for (Document row : page.rows()) {
+                outlet.send(
+                        out -> {
+                            out.text("op", "event");
+                            out.text("id", id);
+                            row.write(out);
+                        });
+            }
+            last = Optional.of(page);
+            pauses.polled(page.rows().size());
+            if (page.cursor().isPresent()) {
+                next(query);
+            } else {
+                pauses.after(() -> next(query));
+            }
+        }
+
+        /** Retries with backoff after a 503; any other problem ends the subscription. */
+        private void fail(String query, Problem problem) {
+            if (problem.status() == UNAVAILABLE) {
+                pauses.polled(0);
+                pauses.after(() -> next(query));
+            } else {
+                open.remove(id);
+                outlet.send(StreamAnswer.reply(id, problem));
+            }
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.windlass.edge.locations;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.kernel.ports.Trails;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fetches from a peer the steps that this node missed while it was down, one batch at a time. Any
+ * thread.
+ *
+ * <pre>
+ *   request   since u64 | {@link TrailPlace}
+ *   answer    steps as {@link TrailPeers} encodes them | {@link TrailPlace} of the next request
+ * </pre>
+ *
+ * <p>Neither message's length is a multiple of the step size, which distinguishes them from normal
+ * step replication.
+ */
+final class TrailCatchUp {
+    private static final Logger LOG = LoggerFactory.getLogger(TrailCatchUp.class);
+
+    /** The response timeout, after which the next peer is tried. */
+    private static final long TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /** Limits retries after partial transfers, because duplicate steps use disk space. */
+    private static final int ATTEMPTS_MAX = 3;
+
+    private static final int REQUEST_BYTES = Long.BYTES + TrailPlace.BYTES;
+
+    private final TrailPeers peers;
+    private final LongSupplier clock;
+    private final Parts parts;
+    private boolean isActive;
+    private long sinceNanos;
+    private long requestedNanos;
+    private String source = "";
+    private int attempts;
+    private long count;
+
+    /** The peers that have sent all their steps. */
+    private final Set<String> finished = new HashSet<>();
+
+    /** Reads this node's files for a peer. */
+    @FunctionalInterface
+    interface Parts {
+        /** Encodes a batch of steps, starting at {@code from}, as an answer. */
+        void read(TrailPlace from, long sinceNanos, Consumer<Sink> onRead);
+    }
+
+    /**
+     * Stays idle until {@link #begin}.
+     *
+     * @param clock nanoseconds since 1970
+     */
+    TrailCatchUp(TrailPeers peers, LongSupplier clock, Parts parts) {
+        this.peers = peers;
+        this.clock = clock;
+        this.parts = parts;
+    }
+
+    /** Starts catching up on the steps since {@code fromNanos}. */
+    synchronized void begin(long fromNanos) {
+        isActive = true;
+        sinceNanos = fromNanos;
+    }
+
+    /** Called periodically; asks the next peer if no request is pending or it has timed out. */
+    synchronized void turn() {
+        if (!isActive || clock.getAsLong() - requestedNanos < TIMEOUT_NANOS) {
+            return;
+        }
+        List<String> open =
+                peers.names().stream()
+                        .filter(name -> !finished.contains(name) && peers.link().isReachable(name))
+                        .toList();
+        if (count > 0 && attempts >= ATTEMPTS_MAX) {
+            end();
+        } else if (!open.isEmpty()) {
+            source = open.get(attempts++ % open.size());
+            ask(TrailPlace.START);
+        }
+    }
+
+    private void end() {
+        isActive = false;
+        if (count > 0) {
+            LOG.info("{} has sent {} locations that came while this node was away", source, count);
+        }
+    }
+
+    /** Handles a peer's request or answer. */
+    void received(String node, Source message, BiConsumer<Id128, Trails.Step> receiver) {
+        if (message.remaining() == REQUEST_BYTES) {
+            long since = message.u64();
+            parts.read(
+                    TrailPlace.read(message),
+                    since,
+                    answer -> peers.link().send(node, List.of(answer.toBytes())));
+        } else if (message.remaining() % TrailPeers.STEP_BYTES == TrailPlace.BYTES) {
+            answered(node, message, receiver);
+        }
+    }
+
+    private synchronized void answered(
+            String node, Source message, BiConsumer<Id128, Trails.Step> receiver) {
+        if (!isActive || !node.equals(source)) {
+            return;
+        }
+        count += message.remaining() / TrailPeers.STEP_BYTES;
+        TrailPeers.read(message, receiver);
+        TrailPlace next = TrailPlace.read(message);
+        if (!next.equals(TrailPlace.END)) {
+            ask(next);
+            return;
+        }
+        // A peer that is new or was also down has no steps, so another is tried.
+        finished.add(node);
+        requestedNanos = 0;
+        if (count > 0 || finished.containsAll(peers.names())) {
+            end();
+        }
+    }
+
+    private void ask(TrailPlace from) {
+        requestedNanos = clock.getAsLong();
+        Sink request = new Sink(REQUEST_BYTES).u64(sinceNanos);
+        from.write(request);
+        peers.link().send(source, List.of(request.toBytes()));
+    }
+}

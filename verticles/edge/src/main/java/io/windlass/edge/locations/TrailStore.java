@@ -1,0 +1,196 @@
+package io.windlass.edge.locations;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sink;
+import io.windlass.kernel.ports.Clock;
+import io.windlass.kernel.ports.Trails;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores trails in files, which a dedicated thread writes once a second. Steps added here are
+ * replicated to the other nodes. Any thread.
+ */
+public final class TrailStore implements Trails {
+    private static final Logger LOG = LoggerFactory.getLogger(TrailStore.class);
+    private static final long WRITE_MILLIS = 1_000;
+    private static final long EXPIRE_MILLIS = 3_600_000;
+
+    /** The limit of the write queue; further locations are dropped. */
+    private static final int WAITING_MAX = 2_000_000;
+
+    /** The number of records plus steps per catch-up answer. */
+    private static final int PART = 10_000;
+
+    /** The name of the subdirectory in the data directory. */
+    public static final String DIRECTORY = "trails";
+
+    /** The link number for trails; partitions use the numbers from 1. */
+    public static final int LINK = -1;
+
+    private final Clock clock;
+    private final TrailPeers peers;
+    private final TrailFiles files;
+    private final TrailCatchUp catchUp;
+    private final WorkerExecutor worker;
+    private final Queue<Added> waiting = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger waitingCount = new AtomicInteger();
+    private final TrailMeters meters = new TrailMeters();
+    private boolean hasFailed;
+
+    private record Added(Id128 thing, Step step, boolean isOwn) {}
+
+    /** A task that accesses the files. */
+    private interface Work<T> {
+        T run() throws IOException;
+    }
+
+    /**
+     * Creates the store and starts catching up.
+     *
+     * @param peers the nodes to replicate with
+     * @param directory created with the first step
+     * @param days how long steps are kept
+     */
+    public TrailStore(Vertx vertx, Clock clock, TrailPeers peers, Path directory, int days) {
+        this.clock = clock;
+        this.peers = peers;
+        this.files = new TrailFiles(directory, days);
+        this.worker = vertx.createSharedWorkerExecutor("trails", 1);
+        this.catchUp = new TrailCatchUp(peers, clock::epochNanos, this::read);
+        // Must precede the first write, which changes the file's modification time.
+        worker.executeBlocking(() -> files.missingSince(clock.epochNanos()))
+                .onSuccess(catchUp::begin);
+        peers.open(catchUp, (thing, step) -> add(new Added(thing, step, false)));
+        vertx.setPeriodic(
+                WRITE_MILLIS,
+                timer -> {
+                    catchUp.turn();
+                    if (waitingCount.get() > 0) {
+                        run(() -> null);
+                    }
+                });
+        // A separate timer, so that files expire even if no steps arrive.
+        vertx.setPeriodic(WRITE_MILLIS, EXPIRE_MILLIS, timer -> expire());
+    }
+
+    private void expire() {
+        run(
+                () -> {
+                    files.expire(clock.epochNanos());
+                    return null;
+                });
+    }
+
+    /** The counters of incoming steps. */
+    public TrailMeters meters() {
+        return meters;
+    }
+
+    @Override
+    public void add(Thing thing, Step step) {
+        add(new Added(thing.key(), step, true));
+    }
+
+    private void add(Added added) {
+        boolean isKept = waitingCount.get() < WAITING_MAX;
+        meters.came(isKept);
+        if (isKept) {
+            waitingCount.incrementAndGet();
+            waiting.add(added);
+        }
+    }
+
+    @Override
+    public void erase(Id128 thing, long untilNanos) {
+        run(
+                () -> {
+                    files.erase(thing, untilNanos);
+                    return null;
+                });
+    }
+
+    @Override
+    public void read(
+            Id128 thing,
+            long fromNanos,
+            long toNanos,
+            int countMax,
+            Consumer<Optional<List<Step>>> onRead) {
+        run(() -> files.read(thing, fromNanos, toNanos, countMax))
+                .onComplete(read -> onRead.accept(Optional.ofNullable(read.result())));
+    }
+
+    /** Reads a part of the files for another node. */
+    private void read(TrailPlace from, long sinceNanos, Consumer<Sink> onRead) {
+        Sink answer = new Sink(0);
+        run(() ->
+                        files.follow(
+                                from,
+                                sinceNanos,
+                                PART,
+                                (thing, step) -> TrailPeers.write(thing, step, answer)))
+                .onSuccess(
+                        next -> {
+                            next.write(answer);
+                            onRead.accept(answer);
+                        });
+    }
+
+    /** Flushes the queued steps and closes the files. */
+    public Future<Void> close() {
+        return run(() -> {
+                    files.close();
+                    return null;
+                })
+                .transform(done -> worker.close());
+    }
+
+    /** Runs {@code work} on the worker after flushing the queued steps. */
+    private <T> Future<T> run(Work<T> work) {
+        return worker.executeBlocking(
+                        () -> {
+                            write();
+                            return work.run();
+                        })
+                .onFailure(this::failed);
+    }
+
+    private void write() throws IOException {
+        Map<Id128, List<Step>> steps = new LinkedHashMap<>();
+        Sink own = new Sink(0);
+        for (Added added = waiting.poll(); added != null; added = waiting.poll()) {
+            waitingCount.decrementAndGet();
+            steps.computeIfAbsent(added.thing(), thing -> new ArrayList<>()).add(added.step());
+            if (added.isOwn()) {
+                peers.add(added.thing(), added.step(), own);
+            }
+        }
+        peers.send(own);
+        if (!steps.isEmpty()) {
+            files.add(steps, clock.epochNanos());
+            hasFailed = false;
+        }
+    }
+
+    private void failed(Throwable problem) {
+        if (!hasFailed) {
+            hasFailed = true;
+            LOG.error("locations cannot be kept: {}", problem.toString());
+        }
+    }
+}

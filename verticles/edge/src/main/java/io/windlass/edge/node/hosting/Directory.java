@@ -1,0 +1,33 @@
+package io.windlass.edge.node.hosting;
+
+import java.util.Optional;
+
+/**
+ * The partition leaders as announced by the nodes: a hint that may be stale. Any thread; never
+ * blocks.
+ */
+public interface Directory {
+    /** An empty directory, used when none is configured. */
+    Directory NONE =
+            new Directory() {
+                @Override
+                public void announce(int partition, int term) {}
+
+                @Override
+                public Optional<String> leader(int partition) {
+                    return Optional.empty();
+                }
+
+                @Override
+                public void stop() {}
+            };
+
+    /** Announces asynchronously that this node leads {@code partition} in {@code term}. */
+    void announce(int partition, int term);
+
+    /** The node that announced the highest term for {@code partition}. */
+    Optional<String> leader(int partition);
+
+    /** Leaves the directory permanently, in the background. */
+    void stop();
+}

@@ -1,0 +1,39 @@
+package io.windlass.edge.node.hosting;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.partition.Partition;
+import io.windlass.kernel.ports.Clock;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.rule.Command;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Submits a partition's scheduled commands when they are due. Used on the partition's loop.
+ *
+ * @param features the partition's features
+ */
+record DueCommands(List<Feature<?>> features, Clock clock) {
+    static final long PERIOD_NANOS = 250_000_000;
+
+    private static final Answer NOTHING = Answer.done(out -> {});
+
+    /** Submits all due commands; called periodically while this node leads. */
+    void submit(Partition partition) {
+        features.forEach(feature -> submit(feature, partition));
+        partition.tick();
+    }
+
+    private <S> void submit(Feature<S> feature, Partition partition) {
+        List<Command<S>> due = new ArrayList<>();
+        partition.ask(
+                feature,
+                (rows, now) -> {
+                    due.addAll(feature.due(rows, clock.epochNanos()));
+                    return new Finding.Found<>(NOTHING);
+                },
+                done -> {});
+        due.forEach(command -> partition.submit(feature, command, done -> {}));
+    }
+}

@@ -1,0 +1,144 @@
+package io.windlass.edge.node.hosting;
+
+import io.windlass.kernel.export.Advance;
+import io.windlass.kernel.export.ExportFeature;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.partition.EventFeed;
+import io.windlass.kernel.partition.EventSink;
+import io.windlass.kernel.partition.Partition;
+import io.windlass.kernel.ports.Loop;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends the committed events of a partition to a sink while this node leads the partition, one
+ * frame at a time. The position of the sink is logged once a second at most; the next leader
+ * resumes from there. A frame that the sink rejects is retried with exponential backoff. Used on
+ * the partition's loop.
+ */
+final class Exporter {
+    private static final long NOTE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+    /** The number of idle polls after which the sink's position is checked again. */
+    private static final int IDLE_LOOKS = 10;
+
+    private static final long UNKNOWN = -1;
+
+    private final EventSink sink;
+    private final int format;
+    private final Loop loop;
+    private final KnownLeader leadership;
+    private long taken = UNKNOWN;
+    private long pauseNanos = PAUSE_NANOS_MIN;
+    private int idleLooks;
+
+    /** Whether the sink has not caught up since it was last asked for its position. */
+    private boolean isBehind;
+
+    private boolean isBusy;
+    private boolean isNoting;
+    private boolean hasEnded;
+
+    /**
+     * @param format the first event format that supports sink positions; nothing is sent until the
+     *     partition uses it
+     */
+    Exporter(EventSink sink, int format, Loop loop, KnownLeader leadership) {
+        this.sink = sink;
+        this.format = format;
+        this.loop = loop;
+        this.leadership = leadership;
+    }
+
+    /** Exports any new events, unless an export is in progress. */
+    void look(Partition partition) {
+        if (!isBusy) {
+            next(partition);
+        }
+    }
+
+    /** Stops exporting, because the partition is stopping. */
+    void end() {
+        hasEnded = true;
+    }
+
+    private void next(Partition partition) {
+        if (hasEnded) {
+            return;
+        }
+        isBusy = false;
+        if (!leadership.isHere()) {
+            taken = UNKNOWN;
+            return;
+        }
+        if (partition.committed(FormatFeature.ONLY).inUse() < format) {
+            return;
+        }
+        if (taken == UNKNOWN) {
+            ask(partition, partition.committed(ExportFeature.ONLY).reached(sink.number()));
+        } else if (taken < partition.committed().sequence()) {
+            isBusy = true;
+            partition.events().behind(taken, batch -> send(partition, batch));
+        } else if (isBehind) {
+            isBehind = false;
+            sink.caughtUp(partition.committed().partition());
+        } else if (++idleLooks > IDLE_LOOKS) {
+            idleLooks = 0;
+            ask(partition, taken);
+        }
+    }
+
+    /** Asks the sink for its position and resumes from there. */
+    private void ask(Partition partition, long noted) {
+        isBusy = true;
+        isBehind = true;
+        sink.reached(
+                partition.committed().partition(),
+                noted,
+                known ->
+                        loop.execute(
+                                () -> {
+                                    taken = known;
+                                    next(partition);
+                                }));
+    }
+
+    private void send(Partition partition, EventFeed.Batch batch) {
+        if (batch.notices().isEmpty()) {
+            taken = batch.last();
+            next(partition);
+            return;
+        }
+        sink.take(
+                batch.notices(),
+                isDone ->
+                        loop.execute(
+                                () -> {
+                                    if (isDone) {
+                                        taken = batch.last();
+                                        pauseNanos = PAUSE_NANOS_MIN;
+                                        noteLater(partition);
+                                        next(partition);
+                                    } else {
+                                        loop.schedule(() -> ask(partition, taken), pauseNanos);
+                                        pauseNanos = Math.min(2 * pauseNanos, PAUSE_NANOS_MAX);
+                                    }
+                                }));
+    }
+
+    private void noteLater(Partition partition) {
+        if (!isNoting) {
+            isNoting = true;
+            loop.schedule(() -> note(partition), NOTE_NANOS);
+        }
+    }
+
+    private void note(Partition partition) {
+        isNoting = false;
+        if (leadership.isHere() && taken != UNKNOWN) {
+            partition.submit(ExportFeature.ONLY, new Advance(sink.number(), taken), done -> {});
+            partition.tick();
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.windlass.edge.node.hosting;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** This node's view of who leads a partition. Set on the partition's loop, read on any thread. */
+public final class KnownLeader {
+    private static final Leader NOBODY = new Leader(false, Optional.empty());
+    private static final Leader HERE = new Leader(true, Optional.empty());
+
+    private final int partition;
+    private final Directory directory;
+    private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
+    private volatile Leader leader = NOBODY;
+    private volatile Optional<String> last = Optional.empty();
+
+    /**
+     * The leader of a partition.
+     *
+     * @param isHere whether it is this node
+     * @param node which other one it is, if one is known
+     */
+    public record Leader(boolean isHere, Optional<String> node) {
+        /** Whether a leader is known. */
+        public boolean isKnown() {
+            return isHere || node.isPresent();
+        }
+    }
+
+    /**
+     * Starts with no known leader.
+     *
+     * @param partition the partition's number
+     * @param directory the fallback while the local replica knows no leader
+     */
+    KnownLeader(int partition, Directory directory) {
+        this.partition = partition;
+        this.directory = directory;
+    }
+
+    /**
+     * Returns the current leader. Ignores a directory entry that names the leader just lost,
+     * because the directory may be slow to update.
+     */
+    public Leader leader() {
+        Leader known = leader;
+        return known.isKnown()
+                ? known
+                : new Leader(
+                        false,
+                        directory
+                                .leader(partition)
+                                .filter(node -> !last.equals(Optional.of(node))));
+    }
+
+    /** Whether this node leads. */
+    public boolean isHere() {
+        return leader.isHere;
+    }
+
+    /** Records that this node leads in {@code term}, and announces it. */
+    void here(int term) {
+        set(HERE);
+        directory.announce(partition, term);
+    }
+
+    /** Records that this node does not lead; {@code node} is the leader, if known. */
+    void elsewhere(Optional<String> node) {
+        last = node.or(() -> last);
+        set(node.isPresent() ? new Leader(false, node) : NOBODY);
+    }
+
+    /**
+     * Runs {@code task} once when a new leader becomes known. The caller needs its own timeout,
+     * because a change just before this call is missed.
+     */
+    public void await(Runnable task) {
+        waiting.add(task);
+    }
+
+    /** Cancels a task registered with {@link #await}. */
+    public void forget(Runnable task) {
+        waiting.remove(task);
+    }
+
+    private void set(Leader next) {
+        if (leader.equals(next)) {
+            return;
+        }
+        leader = next;
+        if (next.isKnown()) {
+            for (Runnable task : Set.copyOf(waiting)) {
+                if (waiting.remove(task)) {
+                    task.run();
+                }
+            }
+        }
+    }
+}

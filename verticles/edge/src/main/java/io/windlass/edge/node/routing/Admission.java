@@ -1,0 +1,60 @@
+package io.windlass.edge.node.routing;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Admission control: limits the number of commands in flight.
+ *
+ * <p>This bounds every queue that a command passes through: mailboxes, inbox, frames in flight and
+ * replies. Any thread.
+ */
+final class Admission {
+    private final AtomicInteger open = new AtomicInteger();
+    private final int max;
+    private volatile Runnable whenLeft = () -> {};
+
+    Admission(int max) {
+        this.max = max;
+    }
+
+    /** Sets the callback that runs when capacity is released; call before admitting any command. */
+    void whenLeft(Runnable action) {
+        whenLeft = action;
+    }
+
+    /** Whether the limit is reached. */
+    boolean isFull() {
+        return open.get() >= max;
+    }
+
+    /**
+     * Admits all {@code commands} or none. A batch admitted just below the limit may exceed it by
+     * its own size, once per concurrent thread.
+     */
+    boolean enter(int commands) {
+        if (isFull()) {
+            return false;
+        }
+        open.addAndGet(commands);
+        return true;
+    }
+
+    /**
+     * Admits all or none of a batch that can wait. An eighth of the capacity is reserved for single
+     * commands, but a batch of any size is admitted while half of the capacity is free.
+     */
+    boolean enterBatch(int commands) {
+        int mostOpen = Math.max(max - max / 8 - commands, max / 2);
+        if (open.get() > mostOpen) {
+            return false;
+        }
+        open.addAndGet(commands);
+        return true;
+    }
+
+    /** Releases the capacity of answered commands. */
+    void leave(int commands) {
+        open.addAndGet(-commands);
+        whenLeft.run();
+    }
+}

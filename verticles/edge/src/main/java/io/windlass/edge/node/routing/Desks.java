@@ -1,0 +1,77 @@
+package io.windlass.edge.node.routing;
+
+import io.vertx.core.Vertx;
+import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.edge.node.signals.SignalRoutes;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.partition.DeskFinder;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.signal.OpenDesk;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Finds the signal desk of each event loop, and starts the delivery of errands between partitions.
+ * Any thread.
+ */
+public final class Desks implements DeskFinder {
+    private final HostedGroups groups;
+    private final ReplyMailboxes callers;
+    private final NodeService service;
+    private Optional<SignalRoutes> routes = Optional.empty();
+
+    Desks(HostedGroups groups, ReplyMailboxes callers, NodeService service) {
+        this.groups = groups;
+        this.callers = callers;
+        this.service = service;
+    }
+
+    /** Starts routing signals and errands; call before the node opens. */
+    public void join(Vertx vertx, SignalRoutes.Network network, List<Feature<?>> features) {
+        Errands.begin(vertx, features, service, groups::of);
+        routes = Optional.of(new SignalRoutes(network, features, groups::of));
+    }
+
+    /** This node's partitions, across all existing groups. */
+    public List<PartitionVerticle> partitions() {
+        return groups.all();
+    }
+
+    @Override
+    public void find(Feature<?> feature, Consumer<Optional<OpenDesk>> onDesk) {
+        Runnable refusal = () -> onDesk.accept(Optional.empty());
+        if (!service.isOpen()) {
+            refusal.run();
+        } else if (!groups.isFounding(
+                feature, callers.home(), () -> find(feature, onDesk), refusal)) {
+            onDesk.accept(routes.map(open -> open.desk(feature)));
+        }
+    }
+
+    /** Serves a request at the desk of the calling event loop. */
+    void ask(Feature<?> feature, Verb.AtDesk<?> verb, Request request, Consumer<Reply> onReply) {
+        find(feature, found -> ask(found, verb, request, onReply));
+    }
+
+    private static void ask(
+            Optional<OpenDesk> found,
+            Verb.AtDesk<?> verb,
+            Request request,
+            Consumer<Reply> onReply) {
+        if (found.isEmpty()) {
+            onReply.accept(NodeReplies.starting());
+            return;
+        }
+        OpenDesk desk = found.get();
+        verb.call()
+                .serve(
+                        desk.desk(),
+                        request,
+                        desk.nowNanos(),
+                        answer -> onReply.accept(Reply.of(answer)));
+        desk.wake();
+    }
+}

@@ -1,0 +1,145 @@
+package io.windlass.edge.node.routing;
+
+import io.windlass.base.wire.Source;
+import io.windlass.edge.cluster.PeerCalls;
+import io.windlass.edge.cluster.codec.CommandCodec;
+import io.windlass.edge.cluster.codec.RequestHeader;
+import io.windlass.edge.listener.InternalErrors;
+import io.windlass.edge.node.hosting.Mailbox;
+import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.packed.Packed;
+import io.windlass.kernel.rule.Command;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Executes commands that other nodes forward to this one as the leader. If it is not the leader, it
+ * refuses them and never forwards to a third node. Used on event loops.
+ *
+ * @param groups provides the admission limits, shared with this node's own clients
+ * @param partitions finds the replica of a partition
+ */
+record ForwardDesk(
+        Forwarding forwarding,
+        HostedGroups groups,
+        IntFunction<Optional<PartitionVerticle>> partitions)
+        implements PeerCalls.Server {
+    /** See {@link RequestHeader}. */
+    private static final byte[] NOT_HERE = {};
+
+    @Override
+    public void serve(String node, byte[] request, Consumer<byte[]> onAnswer) {
+        Source source = new Source(request);
+        RequestHeader heading = RequestHeader.read(source);
+        Optional<PartitionVerticle> replica = partitions.apply(heading.partition());
+        if (heading.form() == RequestHeader.Form.LEADER) {
+            Optional<String> leader = replica.flatMap(one -> one.leadership().leader().node());
+            onAnswer.accept(leader.orElse("").getBytes(StandardCharsets.UTF_8));
+            return;
+        }
+        Optional<PartitionVerticle> partition = replica.filter(one -> one.leadership().isHere());
+        Optional<Feature<?>> feature = forwarding.codecs().feature(heading.feature());
+        boolean isTaken =
+                partition.filter(one -> groups.hosting(one).isThere()).isPresent()
+                        && feature.isPresent()
+                        && serve(heading, feature.get(), partition.get(), source, onAnswer);
+        if (!isTaken) {
+            onAnswer.accept(NOT_HERE);
+        }
+    }
+
+    /** Returns false and executes nothing if this version does not know the command type. */
+    private <S> boolean serve(
+            RequestHeader heading,
+            Feature<S> feature,
+            PartitionVerticle partition,
+            Source source,
+            Consumer<byte[]> onAnswer) {
+        if (heading.form() == RequestHeader.Form.COMMANDS) {
+            return commands(feature, partition, source, onAnswer);
+        }
+        int number = source.u32();
+        int tenant = source.u32();
+        Packed.Caller caller = new Packed.Caller(tenant, source.u8() != 0);
+        byte[] bytes = source.raw(source.remaining());
+        Optional<Packed<S>> packed =
+                feature.packed().stream()
+                        .filter(kind -> kind.number() == number)
+                        .findFirst()
+                        .flatMap(kind -> kind.opener().open(caller, bytes));
+        packed.ifPresent(
+                opened -> {
+                    int[] places = IntStream.range(0, opened.count()).toArray();
+                    List<PartitionVerticle> all = groups.of(feature);
+                    for (int place : places) {
+                        PackedCall.decides(opened, place, all);
+                    }
+                    OpenCommands open =
+                            new OpenPacked<>(feature, forwarding.codecs(), opened, places);
+                    new ReadBefore<>(feature, opened, all, forwarding.callers().home())
+                            .start(() -> decide(partition, open, opened::results, onAnswer));
+                });
+        return packed.isPresent();
+    }
+
+    private <S> boolean commands(
+            Feature<S> feature,
+            PartitionVerticle partition,
+            Source source,
+            Consumer<byte[]> onAnswer) {
+        CommandCodec<S> codec = forwarding.codecs().commands(feature);
+        List<Command<S>> commands = new ArrayList<>();
+        while (source.remaining() > 0) {
+            Optional<Command<S>> command = codec.read(source);
+            if (command.isEmpty()) {
+                return false;
+            }
+            commands.add(command.get());
+        }
+        ListedCommands<S> open = new ListedCommands<>(feature, forwarding.codecs(), commands);
+        decide(partition, open, open::answer, onAnswer);
+        return true;
+    }
+
+    private void decide(
+            PartitionVerticle partition,
+            OpenCommands commands,
+            Supplier<byte[]> answer,
+            Consumer<byte[]> onAnswer) {
+        int count = commands.count();
+        Mailbox<Runnable> home = forwarding.callers().home();
+        Admission shared = groups.hosting(partition).admission();
+        if (!shared.enter(count)) {
+            commands.answer(NodeReplies.FULL);
+            onAnswer.accept(answer.get());
+            return;
+        }
+        Runnable done =
+                () ->
+                        home.put(
+                                () -> {
+                                    shared.leave(count);
+                                    onAnswer.accept(written(commands, answer));
+                                });
+        LocalTask.send(partition, commands, done);
+    }
+
+    /** Encodes the answer, or a failure if encoding throws, so that the peer does not time out. */
+    private static byte[] written(OpenCommands commands, Supplier<byte[]> answer) {
+        try {
+            return answer.get();
+        } catch (RuntimeException | Error exception) {
+            InternalErrors.PEER.add(exception);
+            commands.answer(Unavailable.FAILED);
+            return answer.get();
+        }
+    }
+}

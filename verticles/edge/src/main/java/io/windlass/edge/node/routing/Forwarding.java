@@ -1,0 +1,109 @@
+package io.windlass.edge.node.routing;
+
+import io.windlass.edge.cluster.PeerCalls;
+import io.windlass.edge.cluster.codec.Codecs;
+import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.format.Formats;
+import io.windlass.kernel.format.RaiseFormat;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.rule.Command;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Sends commands to the leader of their partition. Any thread.
+ *
+ * @param peers the other nodes
+ * @param codecs encodes commands and replies
+ * @param callers returns replies to the calling loop
+ * @param format the format that the cluster writes
+ */
+record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, ClusterFormat format) {
+    /** Creates the instance for a standalone node. */
+    static Forwarding none(ReplyMailboxes callers) {
+        return new Forwarding(
+                PeerCalls.NONE,
+                new Codecs(List.of(), List.of()),
+                callers,
+                new ClusterFormat(FormatFeature.NEWEST));
+    }
+
+    /** Creates the instance for a cluster node. */
+    static Forwarding between(PeerCalls peers, List<Feature<?>> features, ReplyMailboxes callers) {
+        List<Feature<?>> all = new ArrayList<>(features);
+        all.add(FormatFeature.ONLY);
+        Codecs codecs = new Codecs(all, List.of(RoutingRejection.values()));
+        return new Forwarding(peers, codecs, callers, new ClusterFormat(Formats.FIRST));
+    }
+
+    /**
+     * Submits {@code commands} in order to the partition's leader, local or remote. If the
+     * partition refuses them for its format, raises that where no operator has to agree, and
+     * submits them once more.
+     *
+     * @param onReplies called on the loop that makes this call, with a reply for each
+     */
+    <S> void deliver(
+            Feature<S> feature,
+            PartitionVerticle partition,
+            List<Command<S>> commands,
+            Consumer<List<Reply>> onReplies) {
+        send(
+                feature,
+                partition,
+                commands,
+                replies -> {
+                    int allowed = isTooNew(replies) ? format.allowedFor(feature, peers) : 0;
+                    if (allowed > Formats.FIRST) {
+                        send(
+                                FormatFeature.ONLY,
+                                partition,
+                                List.of(new RaiseFormat(allowed)),
+                                raised -> send(feature, partition, commands, onReplies));
+                    } else {
+                        onReplies.accept(replies);
+                    }
+                });
+    }
+
+    /** Submits a single command. */
+    <S> void deliver(
+            Feature<S> feature,
+            PartitionVerticle partition,
+            Command<S> command,
+            Consumer<Reply> onReply) {
+        deliver(feature, partition, List.of(command), replies -> onReply.accept(replies.get(0)));
+    }
+
+    /** Whether a command needs a newer format, and none can have been executed. */
+    private static boolean isTooNew(List<Reply> replies) {
+        boolean isTooNew = false;
+        for (Reply reply : replies) {
+            if (reply.isAccepted() || isDoubtful(reply)) {
+                return false;
+            }
+            isTooNew |= FormatFeature.TOO_NEW.equals(reply.answer());
+        }
+        return isTooNew;
+    }
+
+    private static boolean isDoubtful(Reply reply) {
+        return reply.answer() instanceof Unavailable why
+                && (why.reason() == Unavailable.Reason.OUTCOME_UNKNOWN
+                        || why.reason() == Unavailable.Reason.FAILED);
+    }
+
+    private <S> void send(
+            Feature<S> feature,
+            PartitionVerticle partition,
+            List<Command<S>> commands,
+            Consumer<List<Reply>> onReplies) {
+        ListedCommands<S> listed = new ListedCommands<>(feature, codecs, commands);
+        Runnable onDone = () -> onReplies.accept(listed.replies());
+        new CommandDelivery(partition, peers, listed, callers.home(), onDone).start();
+    }
+}

@@ -1,0 +1,131 @@
+package io.windlass.edge.node.routing;
+
+import io.vertx.core.Vertx;
+import io.windlass.edge.node.hosting.Mailbox;
+import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.Feature;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+
+/**
+ * The partitions of a node by group. A missing group is created by its first request. The request
+ * waits with a timeout, because creating a group needs all nodes of the cluster. Any thread.
+ */
+final class HostedGroups {
+    private static final long WAIT_MILLIS = 10_000;
+    private static final int WAITING_MAX = 1_000;
+
+    private final Vertx vertx;
+    private final List<Early> waiting = new ArrayList<>();
+    private volatile Map<String, HostedGroup> groups = Map.of();
+    private volatile Consumer<String> founder = group -> {};
+
+    /** A request waiting for its group; one of its two actions runs on the caller's loop. */
+    private record Early(String group, Mailbox<Runnable> home, Runnable again, Runnable refusal) {}
+
+    HostedGroups(Vertx vertx) {
+        this.vertx = vertx;
+    }
+
+    /** Sets the callback that creates a missing group by name; it must ignore repeated calls. */
+    void whenMissing(Consumer<String> newFounder) {
+        founder = newFounder;
+    }
+
+    synchronized void host(String group, List<PartitionVerticle> partitions) {
+        Map<String, HostedGroup> more = new HashMap<>(groups);
+        more.put(group, HostedGroup.of(partitions));
+        groups = Map.copyOf(more);
+        for (Early early : List.copyOf(waiting)) {
+            if (early.group.equals(group) && waiting.remove(early)) {
+                early.home.put(early.again);
+            }
+        }
+    }
+
+    /** The partitions of all existing groups. */
+    List<PartitionVerticle> all() {
+        return groups.values().stream().flatMap(group -> group.partitions().stream()).toList();
+    }
+
+    /** The partitions of a feature, in order of number; none if its group is not there. */
+    List<PartitionVerticle> of(Feature<?> feature) {
+        return home(feature).partitions();
+    }
+
+    /** The group that a feature lives in, or {@link HostedGroup#NONE}. */
+    HostedGroup home(Feature<?> feature) {
+        return groups.getOrDefault(feature.group(), HostedGroup.NONE);
+    }
+
+    /**
+     * The group of a partition, or {@link HostedGroup#NONE}. The format feature has no group of its
+     * own and lives in every partition.
+     */
+    HostedGroup hosting(PartitionVerticle partition) {
+        return groups.values().stream()
+                .filter(group -> group.partitions().contains(partition))
+                .findFirst()
+                .orElse(HostedGroup.NONE);
+    }
+
+    /** Adapts {@code intent} to the number of partitions in the feature's group. */
+    <S> Verb.Intent<S> locate(Feature<S> feature, Verb.Intent<S> intent) {
+        List<PartitionVerticle> partitions = of(feature);
+        return partitions.size() < 2
+                ? intent
+                : intent.in(partitions.size(), partitions.get(0).settings().number());
+    }
+
+    /** The partition of a route; empty if its ids live in several. */
+    Optional<PartitionVerticle> find(Feature<?> feature, Route route) {
+        List<PartitionVerticle> partitions = of(feature);
+        OptionalInt index = route.partition(partitions.size());
+        return index.isPresent() ? Optional.of(partitions.get(index.getAsInt())) : Optional.empty();
+    }
+
+    /**
+     * Returns true if the request must wait for its group to be created. Then {@code again} runs
+     * once the group exists, or {@code refusal} after a timeout or if too many requests are
+     * waiting.
+     */
+    boolean isFounding(
+            Feature<?> feature, Mailbox<Runnable> home, Runnable again, Runnable refusal) {
+        if (groups.containsKey(feature.group())) {
+            return false;
+        }
+        Early early = new Early(feature.group(), home, again, refusal);
+        if (!await(early)) {
+            return false;
+        }
+        founder.accept(feature.group());
+        vertx.setTimer(WAIT_MILLIS, timer -> giveUp(early));
+        return true;
+    }
+
+    /** Queues or refuses the request; returns false if the group now exists. */
+    private synchronized boolean await(Early early) {
+        if (groups.containsKey(early.group)) {
+            return false;
+        }
+        if (waiting.size() < WAITING_MAX) {
+            waiting.add(early);
+        } else {
+            early.home.put(early.refusal);
+        }
+        return true;
+    }
+
+    private synchronized void giveUp(Early early) {
+        if (waiting.remove(early)) {
+            early.home.put(early.refusal);
+        }
+    }
+}

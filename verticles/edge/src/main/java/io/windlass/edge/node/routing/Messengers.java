@@ -1,0 +1,75 @@
+package io.windlass.edge.node.routing;
+
+import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.edge.node.hosting.SystemClock;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.channel.Carrier;
+import io.windlass.kernel.channel.ChannelFeature;
+import io.windlass.kernel.channel.ChannelState;
+import io.windlass.kernel.channel.Courier;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.partition.Partition;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.rule.Command;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+
+/**
+ * Delivers channel messages from partitions that this node leads to the leaders of the receiving
+ * partitions.
+ *
+ * @param groups finds the partitions
+ * @param forwarding supplies the current {@link Forwarding} for each send
+ */
+record Messengers(HostedGroups groups, Supplier<Forwarding> forwarding) implements Carrier {
+    /** Starts delivering the outgoing channel messages of {@code partition}. */
+    void serve(PartitionVerticle partition) {
+        List<Consumer<Partition>> couriers =
+                partition.settings().features().stream()
+                        .filter(ChannelFeature.class::isInstance)
+                        .map(feature -> courier((ChannelFeature<?>) feature))
+                        .toList();
+        if (!couriers.isEmpty()) {
+            partition.whenCommitted(here -> couriers.forEach(courier -> courier.accept(here)));
+        }
+    }
+
+    private <S extends ChannelState> Consumer<Partition> courier(ChannelFeature<S> feature) {
+        return new Courier<>(feature, this::receivers, this, new SystemClock())::look;
+    }
+
+    private List<Feature<?>> receivers() {
+        return groups.all().stream()
+                .<Feature<?>>flatMap(one -> one.settings().features().stream())
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public <S> void carry(
+            int partition, Feature<S> feature, List<Command<S>> messages, IntConsumer onTaken) {
+        Optional<PartitionVerticle> target =
+                groups.all().stream()
+                        .filter(one -> one.settings().number() == partition)
+                        .findFirst();
+        if (target.isEmpty()) {
+            onTaken.accept(0);
+            return;
+        }
+        forwarding
+                .get()
+                .deliver(
+                        feature, target.get(), messages, replies -> onTaken.accept(taken(replies)));
+    }
+
+    private int taken(List<Reply> replies) {
+        int count = 0;
+        while (count < replies.size() && !(replies.get(count).answer() instanceof Unavailable)) {
+            count++;
+        }
+        return count;
+    }
+}

@@ -1,0 +1,354 @@
+package io.windlass.edge.node.routing;
+
+import io.vertx.core.Vertx;
+import io.windlass.edge.cluster.PeerCalls;
+import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.packed.PackedCommands;
+import io.windlass.kernel.partition.Freshness;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.partition.RunService;
+import io.windlass.kernel.partition.Service;
+import io.windlass.kernel.partition.Watch;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+
+/** The entry point to a node's partitions: routes each request and returns its reply. */
+public final class NodeService implements Service, RunService {
+    private final Vertx vertx;
+    private final SharedTables sharedTables = new SharedTables();
+    private final ReplyMailboxes callers = new ReplyMailboxes();
+    private volatile Forwarding forwarding = Forwarding.none(callers);
+    private final HostedGroups groups;
+    private final Questions questions;
+    private final Messengers messengers;
+    private final Desks desks;
+    private volatile boolean open;
+
+    /** Creates the service, which refuses requests until {@link #open}. */
+    public NodeService(Vertx vertx) {
+        this.vertx = vertx;
+        this.groups = new HostedGroups(vertx);
+        this.questions = new Questions(groups, callers);
+        this.messengers = new Messengers(groups, () -> forwarding);
+        this.desks = new Desks(groups, callers, this);
+    }
+
+    /**
+     * Starts accepting requests; call when all partitions are ready and their shared tables agree.
+     */
+    public void open() {
+        open = true;
+    }
+
+    /**
+     * Registers a group's partitions, ordered by number, and starts routing to them. Any thread.
+     */
+    public void host(String group, List<PartitionVerticle> partitions) {
+        groups.host(group, partitions);
+        partitions.forEach(messengers::serve);
+    }
+
+    /**
+     * Sets the callback that creates a group by name on first use; it must ignore repeated calls.
+     * Call before {@link #open}.
+     */
+    public void whenMissing(Consumer<String> founder) {
+        groups.whenMissing(founder);
+    }
+
+    /**
+     * Enables forwarding to and from other nodes; call before {@link #open}.
+     *
+     * @param features all features of the node
+     * @param partitions finds the replica of a partition on this node
+     */
+    public void join(
+            PeerCalls peers,
+            List<Feature<?>> features,
+            IntFunction<Optional<PartitionVerticle>> partitions) {
+        forwarding = Forwarding.between(peers, features, callers);
+        peers.serve(new ForwardDesk(forwarding, groups, partitions));
+    }
+
+    @Override
+    public Desks desks() {
+        return desks;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return open;
+    }
+
+    /** Records a shared table that a partition has committed. */
+    public void published(int partition, SharedTable table) {
+        sharedTables.published(partition, table);
+    }
+
+    /**
+     * Synchronizes a feature's shared tables across all partitions.
+     *
+     * @param done receives false if a partition could not apply a change now
+     */
+    public void align(Feature<?> feature, Consumer<Boolean> done) {
+        SharedChanges.align(feature, groups.of(feature), forwarding, done);
+    }
+
+    /** The format that the cluster writes; the newest on a standalone node. */
+    public ClusterFormat format() {
+        return forwarding.format();
+    }
+
+    /**
+     * Raises all partitions to an event format that every node can read.
+     *
+     * @param done called on the caller's loop, with false if a partition could not be changed now
+     */
+    public void raise(int format, Consumer<Boolean> done) {
+        FormatChange.start(format, groups.all(), forwarding, done);
+    }
+
+    @Override
+    public boolean isFull(Feature<?> feature) {
+        HostedGroup group = groups.home(feature);
+        boolean isFull = open && group.isThere() && group.admission().isFull();
+        if (isFull) {
+            FullCount.add();
+        }
+        return isFull;
+    }
+
+    /** The number of requests that were refused because the node was full. */
+    public long timesFull() {
+        return FullCount.sum();
+    }
+
+    @Override
+    public <T extends SharedTable> T shared(Class<T> type) {
+        return sharedTables.get(type);
+    }
+
+    @Override
+    public <S> void call(
+            Feature<S> feature, Verb<S> verb, Request request, Consumer<Reply> onReply) {
+        if (!open) {
+            onReply.accept(NodeReplies.starting());
+            return;
+        }
+        if (isFounding(feature, () -> call(feature, verb, request, onReply), onReply)) {
+            return;
+        }
+        ReplyWay<Reply> way =
+                callers.home(
+                        reply -> {
+                            if (SharedTable.STALE.equals(reply.answer())) {
+                                serveAligned(feature, verb, request, callers.home(onReply));
+                            } else {
+                                onReply.accept(reply);
+                            }
+                        });
+        way.attempt(() -> serve(feature, verb, request, way));
+    }
+
+    /** Serves a request once more when this node has the newest shared tables. */
+    private <S> void serveAligned(
+            Feature<S> feature, Verb<S> verb, Request request, ReplyWay<Reply> way) {
+        Runnable again = () -> way.attempt(() -> serve(feature, verb, request, way));
+        way.attempt(() -> align(feature, callers.home(areAlike -> again.run(), false)));
+    }
+
+    private <S> void serve(
+            Feature<S> feature, Verb<S> verb, Request request, ReplyWay<Reply> onReply) {
+        if (verb instanceof Verb.Submit<S> submit) {
+            submissions().submit(feature, submit.reader().read(request), onReply);
+        } else if (verb instanceof Verb.Ask<S> ask) {
+            questions.ask(feature, ask.reader().read(request), Freshness.of(request), onReply);
+        } else if (verb instanceof Verb.Prepare<S> prepare) {
+            submissions().prepare(feature, prepare.reader().read(request), onReply);
+        } else if (verb instanceof Verb.Run<S> run) {
+            run(feature, PlanRun.orRefusal(run.reader().read(request)), onReply);
+        } else if (verb instanceof Verb.AtDesk<S> atDesk) {
+            desks.ask(feature, atDesk, request, onReply);
+        } else {
+            questions.scan(vertx, feature, (Verb.Scan<S>) verb, request, onReply);
+        }
+    }
+
+    @Override
+    public <S> void callAll(
+            Feature<S> feature,
+            Verb.Submit<S> verb,
+            List<Read<Request>> requests,
+            Consumer<List<Reply>> onReplies) {
+        Runnable again = () -> callAll(feature, verb, requests, onReplies);
+        if (isEarly(feature, again, requests.size(), onReplies)) {
+            return;
+        }
+        ReplyWay<List<Reply>> way = way(requests.size(), onReplies);
+        way.attempt(
+                () ->
+                        submitAll(
+                                feature,
+                                requests.stream()
+                                        .map(read -> read.then(verb.reader()::read))
+                                        .toList(),
+                                way));
+    }
+
+    @Override
+    public <S> void submitAll(
+            Feature<S> feature,
+            List<Read<Verb.Intent<S>>> intents,
+            Consumer<List<Reply>> onReplies) {
+        int count = intents.size();
+        Runnable again = () -> submitAll(feature, intents, onReplies);
+        if (isEarly(feature, again, count, onReplies)) {
+            return;
+        }
+        var home = callers.home();
+        Admission admission = groups.home(feature).admission();
+        if (!admission.enter(count)) {
+            home.put(() -> onReplies.accept(NodeReplies.full(count)));
+            return;
+        }
+        ReplyWay<List<Reply>> way =
+                way(
+                        count,
+                        replies -> {
+                            admission.leave(count);
+                            onReplies.accept(replies);
+                        });
+        way.attempt(
+                () ->
+                        new BatchRun<>(feature, groups.of(feature), forwarding)
+                                .start(intents, home, way));
+    }
+
+    /** Returns the reply path for a batch of {@code count} requests. */
+    private ReplyWay<List<Reply>> way(int count, Consumer<List<Reply>> onReplies) {
+        return callers.home(onReplies, NodeReplies.failed(count));
+    }
+
+    @Override
+    public <S> void askAll(
+            Feature<S> feature,
+            List<Read<Verb.Inquiry<S>>> inquiries,
+            Freshness freshness,
+            Consumer<List<Reply>> onReplies) {
+        Runnable again = () -> askAll(feature, inquiries, freshness, onReplies);
+        if (!isEarly(feature, again, inquiries.size(), onReplies)) {
+            ReplyWay<List<Reply>> way = way(inquiries.size(), onReplies);
+            way.attempt(
+                    () ->
+                            new AskRun<>(feature, groups.of(feature), callers)
+                                    .start(inquiries, freshness, way));
+        }
+    }
+
+    @Override
+    public <S> void gather(
+            Feature<S> feature,
+            Verb.Gathering<S> gathering,
+            Freshness freshness,
+            Consumer<Reply> onReply) {
+        Runnable again = () -> gather(feature, gathering, freshness, onReply);
+        if (!isEarly(feature, again, onReply)) {
+            ReplyWay<Reply> way = callers.home(onReply);
+            way.attempt(() -> questions.ask(feature, Read.good(gathering), freshness, way));
+        }
+    }
+
+    @Override
+    public <S> void change(
+            Feature<S> feature, Verb.Steps<S> steps, Freshness freshness, Consumer<Reply> onReply) {
+        ReplyWay<Reply> way = callers.home(onReply);
+        way.attempt(new ChangeRun<>(this, feature, steps, freshness, way)::find);
+    }
+
+    @Override
+    public <S> void run(Feature<S> feature, Plan<S> plan, Consumer<Reply> onReply) {
+        Runnable again = () -> run(feature, plan, onReply);
+        if (!isEarly(feature, again, onReply)) {
+            new PlanRun<>(feature, questions, forwarding, callers.home(onReply)).start(plan);
+        }
+    }
+
+    private boolean isEarly(
+            Feature<?> feature, Runnable again, int count, Consumer<List<Reply>> onReplies) {
+        return isEarly(
+                feature, again, reply -> onReplies.accept(NodeReplies.repeated(count, reply)));
+    }
+
+    /** Defers or refuses a request, and returns true, if the node or its group is not ready. */
+    private boolean isEarly(Feature<?> feature, Runnable again, Consumer<Reply> refusal) {
+        if (!open) {
+            callers.home().put(() -> refusal.accept(NodeReplies.starting()));
+            return true;
+        }
+        return isFounding(feature, again, refusal);
+    }
+
+    @Override
+    public <S> void callPacked(Feature<S> feature, PackedCommands<S> packed, Runnable onDone) {
+        var home = callers.home();
+        Consumer<Reply> early = reply -> PackedCall.refuse(packed, reply, onDone);
+        if (isEarly(feature, () -> callPacked(feature, packed, onDone), early)) {
+            return;
+        }
+        HostedGroup group = groups.home(feature);
+        Runnable start =
+                () ->
+                        new PackedCall<>(feature, packed, group.partitions(), forwarding)
+                                .start(
+                                        home,
+                                        () -> {
+                                            group.admission().leave(packed.count());
+                                            onDone.run();
+                                        });
+        Runnable refuse = () -> PackedCall.refuse(packed, NodeReplies.full(), onDone);
+        int bytes = packed.count() * packed.commandBytes();
+        group.batches().add(new WaitingBatches.Batch(packed.count(), bytes, home, start, refuse));
+    }
+
+    private Submissions submissions() {
+        return new Submissions(groups, questions, forwarding);
+    }
+
+    @Override
+    public <S> void ask(Feature<S> feature, Verb.Inquiry<S> inquiry, Consumer<Reply> onReply) {
+        if (!open) {
+            onReply.accept(NodeReplies.starting());
+        } else if (!isFounding(feature, () -> ask(feature, inquiry, onReply), onReply)) {
+            ReplyWay<Reply> way = callers.home(onReply);
+            way.attempt(() -> questions.ask(feature, inquiry, Freshness.NEWEST, way));
+        }
+    }
+
+    @Override
+    public <S> Watch watch(
+            Feature<S> feature, Verb.Watching<S> watching, Consumer<List<Document>> onNews) {
+        return questions.watch(vertx, this, feature, watching, onNews);
+    }
+
+    private boolean isFounding(Feature<?> feature, Runnable again, Consumer<Reply> refusal) {
+        if (groups.home(feature).isThere()) {
+            return false;
+        }
+        // Creating a group needs every node, and an older one may not know the group.
+        if (forwarding.peers().lacks(feature.firstFormat())) {
+            callers.home().put(() -> refusal.accept(NodeReplies.tooNew()));
+            return true;
+        }
+        Runnable late = () -> refusal.accept(NodeReplies.starting());
+        return groups.isFounding(feature, callers.home(), again, late);
+    }
+}

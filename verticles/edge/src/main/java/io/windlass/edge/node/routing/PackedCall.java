@@ -1,0 +1,83 @@
+package io.windlass.edge.node.routing;
+
+import io.windlass.edge.listener.InternalErrors;
+import io.windlass.edge.node.hosting.Mailbox;
+import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.packed.PackedCommands;
+import io.windlass.kernel.partition.Reply;
+import java.util.List;
+
+/** Executes packed commands with one request and one completion message per partition. */
+final class PackedCall<S> {
+    private final Feature<S> feature;
+    private final PackedCommands<S> packed;
+    private final List<PartitionVerticle> partitions;
+    private final Forwarding forwarding;
+
+    PackedCall(
+            Feature<S> feature,
+            PackedCommands<S> packed,
+            List<PartitionVerticle> partitions,
+            Forwarding forwarding) {
+        this.feature = feature;
+        this.packed = packed;
+        this.partitions = partitions;
+        this.forwarding = forwarding;
+    }
+
+    /** Sends the commands; {@code onDone} runs on {@code home}, the caller's mailbox. */
+    void start(Mailbox<Runnable> home, Runnable onDone) {
+        IndexesByPartition shares;
+        try {
+            shares = split();
+        } catch (RuntimeException | Error exception) {
+            InternalErrors.ROUTING.add(exception);
+            home.put(() -> refuse(packed, NodeReplies.failed(), onDone));
+            return;
+        }
+        IndexesByPartition.Sender sender =
+                (partition, indexes, onEnded) -> send(partition, indexes, home, onEnded);
+        new ReadBefore<>(feature, packed, partitions, home)
+                .start(() -> shares.send(home, sender, onDone));
+    }
+
+    private void send(int partition, int[] indexes, Mailbox<Runnable> home, Runnable onEnded) {
+        OpenPacked<S> commands = new OpenPacked<>(feature, forwarding.codecs(), packed, indexes);
+        new CommandDelivery(partitions.get(partition), forwarding.peers(), commands, home, onEnded)
+                .start();
+    }
+
+    /** Gives all commands one answer, and ends the call. */
+    static void refuse(PackedCommands<?> packed, Reply reply, Runnable onDone) {
+        for (int i = 0; i < packed.count(); i++) {
+            packed.answered(i, reply.answer(), false);
+        }
+        onDone.run();
+    }
+
+    /**
+     * Returns the index of the partition that decides a command; prepares a cross-partition one.
+     */
+    static int decides(PackedCommands<?> packed, int index, List<PartitionVerticle> partitions) {
+        int count = partitions.size();
+        int partition = packed.partition(index, count);
+        return partition == PackedCommands.SEVERAL
+                ? packed.across(index, count, partitions.get(0).settings().number())
+                : partition;
+    }
+
+    /** The indexes of each partition's commands; those that touch several are refused. */
+    private IndexesByPartition split() {
+        IndexesByPartition shares = new IndexesByPartition(partitions.size(), packed.count());
+        for (int i = 0; i < packed.count(); i++) {
+            int partition = decides(packed, i, partitions);
+            if (partition == PackedCommands.SEVERAL) {
+                packed.answered(i, NodeReplies.across().answer(), false);
+            } else if (partition != PackedCommands.NOBODY) {
+                shares.add(partition, i);
+            }
+        }
+        return shares;
+    }
+}

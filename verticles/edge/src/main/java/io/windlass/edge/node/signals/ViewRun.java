@@ -1,0 +1,109 @@
+package io.windlass.edge.node.signals;
+
+import io.vertx.core.Vertx;
+import io.windlass.edge.listener.InternalErrors;
+import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.partition.Partition;
+import io.windlass.kernel.signal.DeskAddress;
+import io.windlass.kernel.signal.SignalBatch;
+import io.windlass.kernel.signal.ViewLines;
+import java.util.Optional;
+
+/**
+ * Runs a feature's signal view for one partition, for as long as this node leads it. Used on the
+ * partition's loop, except for {@link #take}.
+ */
+final class ViewRun<S> {
+    private static final long TURN_MILLIS = 50;
+
+    private final Feature<S> feature;
+    private final int index;
+    private final PartitionVerticle replica;
+    private final SignalRoutes routes;
+    private Optional<Open> open = Optional.empty();
+
+    /** One term of this node as the leader. */
+    private record Open(Partition partition, ViewLines lines, Vertx vertx, long timer) {}
+
+    private boolean isAwake;
+
+    /**
+     * Creates the runner; the view opens with the first batch.
+     *
+     * @param index the partition's index in its group
+     */
+    ViewRun(Feature<S> feature, int index, PartitionVerticle replica, SignalRoutes routes) {
+        this.feature = feature;
+        this.index = index;
+        this.replica = replica;
+        this.routes = routes;
+    }
+
+    /** Queues a desk's batch; drops it if another node leads or the mailbox is full. Any thread. */
+    void take(DeskAddress desk, SignalBatch batch) {
+        replica.send(partition -> take(partition, desk, batch));
+    }
+
+    private void take(Partition partition, DeskAddress desk, SignalBatch batch) {
+        if (open.isPresent() && open.get().partition() != partition) {
+            end();
+        }
+        if (!replica.leadership().isHere()) {
+            end();
+            return;
+        }
+        Open here = open.orElseGet(() -> begin(partition));
+        here.lines().take(desk, batch, routes.clock().epochNanos());
+        if (!isAwake) {
+            isAwake = true;
+            Vertx.currentContext().runOnContext(nothing -> flush());
+        }
+    }
+
+    private Open begin(Partition partition) {
+        Vertx vertx = Vertx.currentContext().owner();
+        ViewLines lines =
+                new ViewLines(
+                        feature.signals()
+                                .orElseThrow()
+                                .view(
+                                        partition.committed(feature),
+                                        index,
+                                        routes.partitions(feature)),
+                        (desk, batch) -> routes.toDesk(index, desk, batch));
+        long timer = vertx.setPeriodic(TURN_MILLIS, turn -> turn());
+        Open begun = new Open(partition, lines, vertx, timer);
+        open = Optional.of(begun);
+        return begun;
+    }
+
+    private void turn() {
+        if (!replica.leadership().isHere()) {
+            end();
+        }
+        attempt(() -> open.ifPresent(here -> here.lines().turn(routes.clock().epochNanos())));
+    }
+
+    private void flush() {
+        isAwake = false;
+        attempt(() -> open.ifPresent(here -> here.lines().flush()));
+    }
+
+    private void end() {
+        open.ifPresent(
+                here -> {
+                    here.vertx().cancelTimer(here.timer());
+                    here.lines().end();
+                });
+        open = Optional.empty();
+    }
+
+    private static void attempt(Runnable part) {
+        try {
+            part.run();
+        } catch (RuntimeException | Error exception) {
+            InternalErrors.ROUTING.add(exception);
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package io.windlass.edge.external.hazelcast;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.base.client.Await;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class HazelcastDirectoryIT {
+    private static final int PARTITION = 7;
+
+    private final List<TestNode> nodes = new ArrayList<>();
+
+    @AfterEach
+    void closeAll() {
+        nodes.forEach(TestNode::close);
+    }
+
+    @Test
+    void allLearnWhoLeadsAndTheHigherTermStays() throws IOException {
+        startAll(TestNode.freePorts(3));
+
+        nodes.get(0).directory.announce(PARTITION, 5);
+        nodes.get(1).directory.announce(PARTITION, 4);
+
+        nodes.forEach(node -> node.awaitLeader(PARTITION, nodes.get(0)));
+    }
+
+    @Test
+    void aNodeThatDiesTakesNothingAlong() throws IOException {
+        List<Integer> ports = TestNode.freePorts(3);
+        startAll(ports.subList(0, 2));
+        TestNode first = nodes.get(0);
+        TestNode second = nodes.get(1);
+        for (int partition = 1; partition <= 50; partition++) {
+            first.directory.announce(partition, 1);
+        }
+        second.awaitLeader(50, first);
+
+        first.close();
+        nodes.remove(first);
+        second.awaitMembers(1);
+        TestNode third = start(ports.get(2), ports);
+
+        for (int partition = 1; partition <= 50; partition++) {
+            third.awaitLeader(partition, first);
+        }
+    }
+
+    @Test
+    void aNodeWhoseMemberStoppedKnowsNobodyAndJoinsAgain() throws IOException {
+        startAll(TestNode.freePorts(2));
+        nodes.get(0).directory.announce(PARTITION, 1);
+
+        nodes.get(0).stopMember();
+        nodes.get(0).awaitMembers(0);
+        assertEquals(Optional.empty(), nodes.get(0).directory.leader(PARTITION));
+        nodes.get(1).directory.announce(PARTITION, 2);
+
+        nodes.get(0).awaitLeader(PARTITION, nodes.get(1));
+    }
+
+    @Test
+    void withoutItsPortANodeKnowsNobodyUntilThePortIsFree() throws IOException {
+        List<Integer> ports = TestNode.freePorts(1);
+        TestNode node;
+        try (ServerSocket taken = TestNode.listen(ports.get(0));
+                Complaints complaints = new Complaints()) {
+            node = start(taken.getLocalPort(), ports);
+            node.directory.announce(PARTITION, 1);
+
+            Await.until(() -> complaints.count() > 0);
+
+            assertEquals(Optional.empty(), node.directory.leader(PARTITION));
+            assertEquals(1, complaints.count());
+        }
+        node.awaitLeader(PARTITION, node);
+    }
+
+    @Test
+    void clustersThatFormedApartKeepTheLaterLeads() throws IOException {
+        List<Integer> ports = TestNode.freePorts(2);
+        TestNode seeking = start(ports.get(0), ports);
+        seeking.awaitMembers(1);
+        TestNode alone = start(ports.get(1), List.of());
+        alone.awaitMembers(1);
+        seeking.directory.announce(1, 2);
+        alone.directory.announce(1, 1);
+        seeking.directory.announce(2, 1);
+        alone.directory.announce(2, 2);
+
+        seeking.awaitMembers(2);
+
+        nodes.forEach(node -> node.awaitLeader(1, seeking));
+        nodes.forEach(node -> node.awaitLeader(2, alone));
+    }
+
+    /** One after the other: those that begin at once may form clusters apart, which merge later. */
+    private void startAll(List<Integer> ports) {
+        for (int port : ports) {
+            start(port, ports).awaitMembers(nodes.size());
+        }
+    }
+
+    private TestNode start(int port, List<Integer> ports) {
+        TestNode node = TestNode.start(port, ports);
+        nodes.add(node);
+        return node;
+    }
+}

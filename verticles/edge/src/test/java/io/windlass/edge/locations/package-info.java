@@ -1,0 +1,2 @@
+/** Tests of the past locations. */
+package io.windlass.edge.locations;

@@ -1,2 +1,0 @@
-/** Tests of the past locations. */
-package io.windlass.edge.trail;
