@@ -11,7 +11,7 @@ import io.windlass.features.queue.QueueFeature;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.ports.SortedSets;
+import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.metrics.alertstore.AlertsFeature;
 import java.util.List;
 

@@ -13,7 +13,7 @@ import io.windlass.edge.node.signals.SignalRoutes;
 import io.windlass.features.friends.FriendsFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.ReplicaLink;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Trails;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.windlass.edge.kafkawire;
 
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.protocol.Broker;
-import io.windlass.kernel.protocol.ReaderGroups.Committed;
-import io.windlass.kernel.protocol.ReaderGroups.GroupId;
-import io.windlass.kernel.protocol.ReaderGroups.MemberId;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.ReaderGroups.Committed;
+import io.windlass.kernel.spi.queue.ReaderGroups.GroupId;
+import io.windlass.kernel.spi.queue.ReaderGroups.MemberId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +40,7 @@ final class CommitApis<S> {
                 String note = part.committedMetadata() == null ? "" : part.committedMetadata();
                 offsets.add(
                         new Committed(
-                                new Broker.NamedLane(topic.name(), part.partitionIndex()),
+                                new Broker.NamedPartition(topic.name(), part.partitionIndex()),
                                 Math.max(0, part.committedOffset()),
                                 note));
             }
@@ -79,7 +79,7 @@ final class CommitApis<S> {
     private void fetch(WireCall call) {
         OffsetFetchRequestData asked = call.data(OffsetFetchRequestData.class);
         GroupId group = new GroupId(call.tenant(), GroupApis.name(asked.groupId()));
-        List<Broker.NamedLane> lanes = new ArrayList<>();
+        List<Broker.NamedPartition> lanes = new ArrayList<>();
         if (asked.topics() != null) {
             asked.topics()
                     .forEach(
@@ -88,7 +88,7 @@ final class CommitApis<S> {
                                             .forEach(
                                                     part ->
                                                             lanes.add(
-                                                                    new Broker.NamedLane(
+                                                                    new Broker.NamedPartition(
                                                                             topic.name(), part))));
             if (lanes.isEmpty()) {
                 call.answer(new OffsetFetchResponseData());

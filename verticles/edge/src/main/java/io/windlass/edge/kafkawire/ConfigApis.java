@@ -1,7 +1,7 @@
 package io.windlass.edge.kafkawire;
 
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.protocol.Broker;
+import io.windlass.kernel.spi.queue.Broker;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.windlass.edge.kafkawire;
 
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.protocol.ReaderGroups;
-import io.windlass.kernel.protocol.ReaderGroups.GroupId;
-import io.windlass.kernel.protocol.ReaderGroups.GroupState;
+import io.windlass.kernel.spi.queue.ReaderGroups;
+import io.windlass.kernel.spi.queue.ReaderGroups.GroupId;
+import io.windlass.kernel.spi.queue.ReaderGroups.GroupState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.kafka.common.errors.InvalidGroupIdException;

@@ -1,11 +1,11 @@
 package io.windlass.edge.kafkawire;
 
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.protocol.ReaderGroups;
-import io.windlass.kernel.protocol.ReaderGroups.GroupId;
-import io.windlass.kernel.protocol.ReaderGroups.GroupState;
-import io.windlass.kernel.protocol.ReaderGroups.MemberId;
-import io.windlass.kernel.protocol.ReaderGroups.MemberState;
+import io.windlass.kernel.spi.queue.ReaderGroups;
+import io.windlass.kernel.spi.queue.ReaderGroups.GroupId;
+import io.windlass.kernel.spi.queue.ReaderGroups.GroupState;
+import io.windlass.kernel.spi.queue.ReaderGroups.MemberId;
+import io.windlass.kernel.spi.queue.ReaderGroups.MemberState;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
-import io.windlass.kernel.protocol.Broker;
+import io.windlass.kernel.spi.queue.Broker;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -72,7 +72,7 @@ final class MessageApis<S> {
         ByteBuffer buffer = records.buffer();
         byte[] bytes = new byte[buffer.remaining()];
         buffer.get(buffer.position(), bytes);
-        Broker.NamedLane lane = new Broker.NamedLane(topic, part.index());
+        Broker.NamedPartition lane = new Broker.NamedPartition(topic, part.index());
         return desk.broker().append(call.tenant(), lane, bytes);
     }
 
@@ -105,7 +105,7 @@ final class MessageApis<S> {
             for (FetchRequestData.FetchPartition part : topic.partitions()) {
                 wanted.add(
                         new Broker.Wanted(
-                                new Broker.NamedLane(topic.topic(), part.partition()),
+                                new Broker.NamedPartition(topic.topic(), part.partition()),
                                 part.fetchOffset(),
                                 part.partitionMaxBytes()));
             }

@@ -2,7 +2,7 @@ package io.windlass.edge.kafkawire;
 
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.protocol.Broker;
+import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -63,7 +63,7 @@ final class OffsetApis<S> {
 
     private static Broker.TimedOffset wanted(String topic, int partition, long time) {
         return new Broker.TimedOffset(
-                new Broker.NamedLane(topic, partition), time, 0, Optional.empty());
+                new Broker.NamedPartition(topic, partition), time, 0, Optional.empty());
     }
 
     private void find(

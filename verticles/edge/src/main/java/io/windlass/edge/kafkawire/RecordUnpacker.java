@@ -1,6 +1,6 @@
 package io.windlass.edge.kafkawire;
 
-import io.windlass.kernel.ports.Unpacker;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package io.windlass.edge.kafkawire;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.protocol.Broker;
+import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

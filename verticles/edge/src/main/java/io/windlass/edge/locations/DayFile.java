@@ -4,7 +4,7 @@ import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Trails;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -121,21 +121,21 @@ final class DayFile implements Closeable {
     }
 
     /** Appends a record with the steps of {@code thing} and returns its offset. */
-    long add(Id128 thing, long previous, List<Trails.Step> steps) throws IOException {
+    long add(Id128 thing, long previous, List<Trails.Location> steps) throws IOException {
         Sink sink = new Sink(HEAD_BYTES + steps.size() * STEP_BYTES);
         sink.u32(0).u32(steps.size()).u128(thing).u64(previous);
-        for (Trails.Step step : steps) {
+        for (Trails.Location step : steps) {
             sink.u64(step.timeNanos()).u64(step.place()).u16(step.accuracyMetres());
         }
         return append(withChecksum(sink));
     }
 
     /** Reads a subject's steps, following its records backwards from the offset {@code last}. */
-    void read(long last, Consumer<Trails.Step> reader) throws IOException {
+    void read(long last, Consumer<Trails.Location> reader) throws IOException {
         for (long at = last; at != NONE; ) {
             Entry entry = entry(at);
             while (entry.steps().remaining() > 0) {
-                Trails.Step step = step(entry.steps());
+                Trails.Location step = step(entry.steps());
                 if (step.timeNanos() != 0) {
                     reader.accept(step);
                 }
@@ -151,13 +151,14 @@ final class DayFile implements Closeable {
      * @param countMax the approximate limit of records plus steps
      * @return the offset of the next record, or {@link #NONE} at the end
      */
-    long follow(long from, int countMax, BiConsumer<Id128, Trails.Step> reader) throws IOException {
+    long follow(long from, int countMax, BiConsumer<Id128, Trails.Location> reader)
+            throws IOException {
         long at = Math.max(from, HEADER_BYTES);
         for (int count = 0; count < countMax && at < end; count++) {
             Entry entry = entry(at);
             at += HEAD_BYTES + entry.steps().remaining();
             for (; entry.steps().remaining() > 0; count++) {
-                Trails.Step step = step(entry.steps());
+                Trails.Location step = step(entry.steps());
                 if (step.timeNanos() != 0) {
                     reader.accept(entry.thing(), step);
                 }
@@ -176,7 +177,7 @@ final class DayFile implements Closeable {
             Sink sink = new Sink(HEAD_BYTES + count * STEP_BYTES);
             sink.u32(0).u32(count).u128(entry.thing()).u64(entry.previous());
             for (int i = 0; i < count; i++) {
-                Trails.Step step = step(entry.steps());
+                Trails.Location step = step(entry.steps());
                 boolean isErased = step.timeNanos() <= untilNanos;
                 sink.u64(isErased ? 0 : step.timeNanos());
                 sink.u64(isErased ? 0 : step.place()).u16(step.accuracyMetres());
@@ -208,8 +209,8 @@ final class DayFile implements Closeable {
         channel.close();
     }
 
-    private static Trails.Step step(Source source) {
-        return new Trails.Step(source.u64(), source.u64(), source.u16());
+    private static Trails.Location step(Source source) {
+        return new Trails.Location(source.u64(), source.u64(), source.u16());
     }
 
     private Entry entry(long at) throws IOException {

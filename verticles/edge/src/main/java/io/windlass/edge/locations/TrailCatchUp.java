@@ -3,7 +3,7 @@ package io.windlass.edge.locations;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Trails;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -99,7 +99,7 @@ final class TrailCatchUp {
     }
 
     /** Handles a peer's request or answer. */
-    void received(String node, Source message, BiConsumer<Id128, Trails.Step> receiver) {
+    void received(String node, Source message, BiConsumer<Id128, Trails.Location> receiver) {
         if (message.remaining() == REQUEST_BYTES) {
             long since = message.u64();
             parts.read(
@@ -112,7 +112,7 @@ final class TrailCatchUp {
     }
 
     private synchronized void answered(
-            String node, Source message, BiConsumer<Id128, Trails.Step> receiver) {
+            String node, Source message, BiConsumer<Id128, Trails.Location> receiver) {
         if (!isActive || !node.equals(source)) {
             return;
         }

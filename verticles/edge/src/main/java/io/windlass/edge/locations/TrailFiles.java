@@ -1,7 +1,7 @@
 package io.windlass.edge.locations;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Trails;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,8 +23,9 @@ final class TrailFiles implements Closeable {
     private static final String INDEX = ".index";
 
     /** Also deduplicates, because the same step may arrive from two nodes. */
-    private static final Comparator<Trails.Step> OLDEST_FIRST =
-            Comparator.comparingLong(Trails.Step::timeNanos).thenComparing(Trails.Step::place);
+    private static final Comparator<Trails.Location> OLDEST_FIRST =
+            Comparator.comparingLong(Trails.Location::timeNanos)
+                    .thenComparing(Trails.Location::place);
 
     /** The number of days for which an offline device may buffer steps. */
     private static final int LATE_DAYS = 7;
@@ -50,9 +51,9 @@ final class TrailFiles implements Closeable {
     }
 
     /** Appends {@code steps} to today's file. */
-    void add(Map<Id128, List<Trails.Step>> steps, long nowNanos) throws IOException {
+    void add(Map<Id128, List<Trails.Location>> steps, long nowNanos) throws IOException {
         DayFile file = today(nowNanos);
-        for (Map.Entry<Id128, List<Trails.Step>> entry : steps.entrySet()) {
+        for (Map.Entry<Id128, List<Trails.Location>> entry : steps.entrySet()) {
             Id128 thing = entry.getKey();
             long previous = lastRecords.getOrDefault(thing, DayFile.NONE);
             lastRecords.put(thing, file.add(thing, previous, entry.getValue()));
@@ -60,9 +61,9 @@ final class TrailFiles implements Closeable {
     }
 
     /** Returns up to {@code countMax} steps of {@code thing} in a time range, oldest first. */
-    List<Trails.Step> read(Id128 thing, long fromNanos, long toNanos, int countMax)
+    List<Trails.Location> read(Id128 thing, long fromNanos, long toNanos, int countMax)
             throws IOException {
-        TreeSet<Trails.Step> oldest = new TreeSet<>(OLDEST_FIRST);
+        TreeSet<Trails.Location> oldest = new TreeSet<>(OLDEST_FIRST);
         // Steps arrive late but never early, so a day's steps are in its file or a later one.
         for (LocalDate day : daysFrom(day(fromNanos))) {
             if (oldest.size() == countMax
@@ -94,7 +95,10 @@ final class TrailFiles implements Closeable {
      * @return the cursor for the next call
      */
     TrailPlace follow(
-            TrailPlace from, long sinceNanos, int countMax, BiConsumer<Id128, Trails.Step> reader)
+            TrailPlace from,
+            long sinceNanos,
+            int countMax,
+            BiConsumer<Id128, Trails.Location> reader)
             throws IOException {
         LocalDate first = LocalDate.ofEpochDay(from.day());
         LocalDate since = day(sinceNanos);
@@ -104,7 +108,7 @@ final class TrailFiles implements Closeable {
         }
         LocalDate day = all.get(0);
         long at = day.equals(first) ? from.at() : DayFile.NONE;
-        BiConsumer<Id128, Trails.Step> wanted =
+        BiConsumer<Id128, Trails.Location> wanted =
                 (thing, step) -> {
                     if (step.timeNanos() >= sinceNanos) {
                         reader.accept(thing, step);

@@ -4,7 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.ports.ReplicaLink;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Trails;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -23,7 +23,7 @@ public record TrailPeers(ReplicaLink link, List<String> names) {
     private static final int MESSAGE_BYTES_MAX = 10_000 * STEP_BYTES;
 
     /** Passes replicated steps to {@code receiver} and all other messages to {@code catchUp}. */
-    void open(TrailCatchUp catchUp, BiConsumer<Id128, Trails.Step> receiver) {
+    void open(TrailCatchUp catchUp, BiConsumer<Id128, Trails.Location> receiver) {
         link.open(
                 (node, message) -> {
                     Source source = new Source(message);
@@ -36,19 +36,19 @@ public record TrailPeers(ReplicaLink link, List<String> names) {
     }
 
     /** Reads all complete steps in {@code source}. */
-    static void read(Source source, BiConsumer<Id128, Trails.Step> receiver) {
+    static void read(Source source, BiConsumer<Id128, Trails.Location> receiver) {
         while (source.remaining() >= STEP_BYTES) {
             Id128 thing = source.u128();
-            receiver.accept(thing, new Trails.Step(source.u64(), source.u64(), source.u16()));
+            receiver.accept(thing, new Trails.Location(source.u64(), source.u64(), source.u16()));
         }
     }
 
-    static void write(Id128 thing, Trails.Step step, Sink sink) {
+    static void write(Id128 thing, Trails.Location step, Sink sink) {
         sink.u128(thing).u64(step.timeNanos()).u64(step.place()).u16(step.accuracyMetres());
     }
 
     /** Appends a step to the buffer {@code waiting}, and sends the buffer when it is full. */
-    void add(Id128 thing, Trails.Step step, Sink waiting) {
+    void add(Id128 thing, Trails.Location step, Sink waiting) {
         write(thing, step, waiting);
         if (waiting.length() >= MESSAGE_BYTES_MAX) {
             send(waiting);

@@ -6,7 +6,7 @@ import io.vertx.core.WorkerExecutor;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.kernel.ports.Clock;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Trails;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public final class TrailStore implements Trails {
     private final TrailMeters meters = new TrailMeters();
     private boolean hasFailed;
 
-    private record Added(Id128 thing, Step step, boolean isOwn) {}
+    private record Added(Id128 thing, Location step, boolean isOwn) {}
 
     /** A task that accesses the files. */
     private interface Work<T> {
@@ -102,7 +102,7 @@ public final class TrailStore implements Trails {
     }
 
     @Override
-    public void add(Thing thing, Step step) {
+    public void add(Thing thing, Location step) {
         add(new Added(thing.key(), step, true));
     }
 
@@ -130,7 +130,7 @@ public final class TrailStore implements Trails {
             long fromNanos,
             long toNanos,
             int countMax,
-            Consumer<Optional<List<Step>>> onRead) {
+            Consumer<Optional<List<Location>>> onRead) {
         run(() -> files.read(thing, fromNanos, toNanos, countMax))
                 .onComplete(read -> onRead.accept(Optional.ofNullable(read.result())));
     }
@@ -171,7 +171,7 @@ public final class TrailStore implements Trails {
     }
 
     private void write() throws IOException {
-        Map<Id128, List<Step>> steps = new LinkedHashMap<>();
+        Map<Id128, List<Location>> steps = new LinkedHashMap<>();
         Sink own = new Sink(0);
         for (Added added = waiting.poll(); added != null; added = waiting.poll()) {
             waitingCount.decrementAndGet();

@@ -1,5 +1,5 @@
 /**
- * The past locations of subjects, by day: see {@link io.windlass.kernel.ports.Trails}.
+ * The past locations of subjects, by day: see {@link io.windlass.kernel.spi.locations.Trails}.
  *
  * <pre>
  *   trails/2026-12-22.trail    header | record | record | ...      DayFile

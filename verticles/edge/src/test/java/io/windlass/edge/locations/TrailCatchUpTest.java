@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.kernel.ports.ReplicaLink;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Trails;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -95,7 +95,7 @@ class TrailCatchUpTest {
     private void add(TrailFiles files, Id128 thing, long timeNanos) {
         try {
             files.add(
-                    Map.of(thing, List.of(new Trails.Step(timeNanos, 7, 8))),
+                    Map.of(thing, List.of(new Trails.Location(timeNanos, 7, 8))),
                     Math.max(timeNanos, nowNanos));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.edge.disk.NewDirectory;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Trails;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,10 +65,10 @@ class TrailCopyTest {
     }
 
     private static void add(TrailFiles files, Id128 thing, long timeNanos) throws IOException {
-        files.add(Map.of(thing, List.of(new Trails.Step(timeNanos, 7, 8))), timeNanos);
+        files.add(Map.of(thing, List.of(new Trails.Location(timeNanos, 7, 8))), timeNanos);
     }
 
     private static List<Long> times(TrailFiles files) throws IOException {
-        return files.read(ANN, 0, 3 * DAY, 10).stream().map(Trails.Step::timeNanos).toList();
+        return files.read(ANN, 0, 3 * DAY, 10).stream().map(Trails.Location::timeNanos).toList();
     }
 }

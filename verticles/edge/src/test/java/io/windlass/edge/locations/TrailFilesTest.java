@@ -3,7 +3,7 @@ package io.windlass.edge.locations;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Trails;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,12 +52,12 @@ class TrailFilesTest {
     }
 
     private void add(long timeNanos, long nowNanos) throws IOException {
-        files.add(Map.of(ANN, List.of(new Trails.Step(timeNanos, 7, 8))), nowNanos);
+        files.add(Map.of(ANN, List.of(new Trails.Location(timeNanos, 7, 8))), nowNanos);
     }
 
     private List<Long> read(long fromNanos, int countMax) throws IOException {
         return files.read(ANN, fromNanos, 100 * DAY, countMax).stream()
-                .map(Trails.Step::timeNanos)
+                .map(Trails.Location::timeNanos)
                 .toList();
     }
 }

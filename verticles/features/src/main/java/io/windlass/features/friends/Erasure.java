@@ -1,8 +1,8 @@
 package io.windlass.features.friends;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.kernel.ports.Trails;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.spi.locations.Trails;
 import io.windlass.kernel.table.RowFollower;
 
 /**

@@ -9,10 +9,10 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
-import io.windlass.kernel.ports.Trails;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.spi.locations.Trails;
 import java.util.List;
 import java.util.Optional;
 
@@ -68,12 +68,12 @@ record LocationHistory(UserId id, long fromNanos, long toNanos, int countMax, Tr
                 Result.Member.of("properties", new Result.One(properties)));
     }
 
-    private Answer answer(Optional<List<Trails.Step>> steps) {
+    private Answer answer(Optional<List<Trails.Location>> steps) {
         return steps.map(found -> Answer.done(new Points(found, countMax))).orElse(UNREADABLE);
     }
 
     /** The locations as a collection of points. */
-    private record Points(List<Trails.Step> steps, int countMax) implements Document {
+    private record Points(List<Trails.Location> steps, int countMax) implements Document {
         @Override
         public void write(DocumentWriter out) {
             out.text("type", "FeatureCollection");
@@ -99,7 +99,7 @@ record LocationHistory(UserId id, long fromNanos, long toNanos, int countMax, Tr
         }
     }
 
-    private record Point(Trails.Step step) implements Document {
+    private record Point(Trails.Location step) implements Document {
         private static final int PLACES = 7;
 
         @Override

@@ -2,8 +2,8 @@ package io.windlass.features.friends;
 
 import io.windlass.base.geo.Coordinates;
 import io.windlass.base.wire.Id128;
-import io.windlass.kernel.ports.Positions;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Positions;
+import io.windlass.kernel.spi.locations.Trails;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,7 +37,7 @@ final class PositionExchange {
     }
 
     /** Publishes a user's location, valid until {@code endNanos}. */
-    void tell(Trails.Thing user, Trails.Step step, long endNanos) {
+    void tell(Trails.Thing user, Trails.Location step, long endNanos) {
         positions.tell(user, step, endNanos);
     }
 

@@ -3,10 +3,10 @@ package io.windlass.features.friends;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.kernel.ports.Trails;
 import io.windlass.kernel.signal.DeskAddress;
 import io.windlass.kernel.signal.Outbox;
 import io.windlass.kernel.signal.SignalView;
+import io.windlass.kernel.spi.locations.Trails;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -148,8 +148,9 @@ final class PositionView implements SignalView {
         Sighting sighting = Sighting.read(signals);
         int accuracyMetres = signals.u16();
         Trails.Thing thing = new Trails.Thing(user, tenant, sighting.user());
-        Trails.Step step =
-                new Trails.Step(sighting.timeNanos(), sighting.place().packed(), accuracyMetres);
+        Trails.Location step =
+                new Trails.Location(
+                        sighting.timeNanos(), sighting.place().packed(), accuracyMetres);
         if (isKept) {
             trails.add(thing, step);
         }

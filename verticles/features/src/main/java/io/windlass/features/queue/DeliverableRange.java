@@ -1,6 +1,6 @@
 package io.windlass.features.queue;
 
-import io.windlass.kernel.protocol.Broker;
+import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,7 +43,7 @@ record DeliverableRange(String topic, Lane.Id lane, long from, long to, Optional
         return new Portion(topic, lane, from, end, deliveries(), span.isEmpty());
     }
 
-    Broker.NamedLane name() {
-        return new Broker.NamedLane(topic, lane.partition());
+    Broker.NamedPartition name() {
+        return new Broker.NamedPartition(topic, lane.partition());
     }
 }

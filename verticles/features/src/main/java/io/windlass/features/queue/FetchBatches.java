@@ -1,11 +1,11 @@
 package io.windlass.features.queue;
 
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.protocol.Broker;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.spi.queue.Broker;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

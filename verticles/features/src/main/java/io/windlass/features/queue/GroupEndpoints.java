@@ -3,9 +3,9 @@ package io.windlass.features.queue;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
 
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.ports.Unpacker;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.windlass.features.queue;
 
-import io.windlass.kernel.protocol.Broker;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.spi.queue.Broker;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,11 +28,12 @@ record GroupState(
             @Property(value = "How many messages are not done.", example = "1") long lag,
             @Property(value = "Who reads it; null if nobody does.", example = "m1")
                     Optional<String> member) {
-        Broker.NamedLane lane() {
-            return new Broker.NamedLane(topic, partition);
+        Broker.NamedPartition lane() {
+            return new Broker.NamedPartition(topic, partition);
         }
 
-        static Share of(Broker.NamedLane lane, long committed, long end, Optional<String> member) {
+        static Share of(
+                Broker.NamedPartition lane, long committed, long end, Optional<String> member) {
             return new Share(
                     lane.topic(),
                     lane.partition(),

@@ -5,7 +5,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.protocol.Broker;
+import io.windlass.kernel.spi.queue.Broker;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -67,7 +67,7 @@ final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
     }
 
     @Override
-    public Read<Verb.Intent<Topics>> append(int tenant, NamedLane lane, byte[] batch) {
+    public Read<Verb.Intent<Topics>> append(int tenant, NamedPartition lane, byte[] batch) {
         Batch sent = Batch.of(batch);
         if (batch.length > Batch.BYTES_MAX) {
             return Read.bad(

@@ -4,10 +4,10 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.protocol.Broker;
-import io.windlass.kernel.protocol.ReaderGroups;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.ReaderGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -157,7 +157,7 @@ abstract class KafkaGroups implements ReaderGroups<Topics> {
 
     @Override
     public Plan<Topics> committed(
-            GroupId group, List<Broker.NamedLane> lanes, Consumer<List<Committed>> receiver) {
+            GroupId group, List<Broker.NamedPartition> lanes, Consumer<List<Committed>> receiver) {
         return count -> {
             Logs logs = new Logs(group.tenant(), count);
             if (lanes.isEmpty()) {
@@ -168,7 +168,7 @@ abstract class KafkaGroups implements ReaderGroups<Topics> {
             }
             return logs.lookUp(
                     lanes,
-                    Broker.NamedLane::topic,
+                    Broker.NamedPartition::topic,
                     (rows, lane) -> rows.readers.committed(id(group), lane),
                     found -> Logs.tell(receiver, found));
         };

@@ -1,6 +1,6 @@
 package io.windlass.features.queue;
 
-import io.windlass.kernel.protocol.Broker;
+import io.windlass.kernel.spi.queue.Broker;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -28,9 +28,9 @@ import java.util.TreeMap;
  */
 record Lanes(Map<String, List<Integer>> byTopic) {
     static final Lanes NONE = new Lanes(Map.of());
-    static final Comparator<Broker.NamedLane> ORDER =
-            Comparator.comparing(Broker.NamedLane::topic)
-                    .thenComparingInt(Broker.NamedLane::partition);
+    static final Comparator<Broker.NamedPartition> ORDER =
+            Comparator.comparing(Broker.NamedPartition::topic)
+                    .thenComparingInt(Broker.NamedPartition::partition);
 
     private static final int TOPIC_BYTES_MAX = 249;
     private static final int COUNT_MAX = 100_000;
@@ -134,11 +134,11 @@ record Lanes(Map<String, List<Integer>> byTopic) {
     }
 
     /** Each partition once, even if a client has assigned it twice. */
-    List<Broker.NamedLane> all() {
-        List<Broker.NamedLane> all = new ArrayList<>();
+    List<Broker.NamedPartition> all() {
+        List<Broker.NamedPartition> all = new ArrayList<>();
         byTopic.forEach(
                 (topic, partitions) ->
-                        partitions.forEach(one -> all.add(new Broker.NamedLane(topic, one))));
+                        partitions.forEach(one -> all.add(new Broker.NamedPartition(topic, one))));
         return all.stream().distinct().toList();
     }
 }

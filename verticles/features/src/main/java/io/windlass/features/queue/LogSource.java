@@ -2,12 +2,12 @@ package io.windlass.features.queue;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.ports.Unpacker;
-import io.windlass.kernel.protocol.Broker;
-import io.windlass.kernel.protocol.KeyedValue;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.KeyedValue;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -45,7 +45,7 @@ record LogSource(Unpacker unpacker) implements PollSource {
             Topics rows, Assignment assignment, int log, Moment now) {
         long time = Math.max(assignment.nowNanos(), now.timeNanos());
         List<DeliverableRange> all = new ArrayList<>();
-        for (Broker.NamedLane name : assignment.lanes().get(log)) {
+        for (Broker.NamedPartition name : assignment.lanes().get(log)) {
             Optional<Lane> lane = rows.lane(assignment.group().id().tenant(), name);
             if (lane.isPresent()) {
                 Progress progress = rows.readers.progress(assignment.group(), lane.get());

@@ -5,7 +5,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.protocol.Broker;
+import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -36,7 +36,7 @@ final class Poll {
     private final Logs logs;
     private final int coordinator;
     private final Handout handout;
-    private List<Broker.NamedLane> own = List.of();
+    private List<Broker.NamedPartition> own = List.of();
     private long nowNanos;
     private long waitNanos;
     private int rounds;
@@ -111,7 +111,8 @@ final class Poll {
         }
         boolean isStable = standing.group.state().phase() == Group.Phase.STABLE;
         own = isStable ? Lanes.assigned(member.get().assignment()).all() : List.of();
-        Map<Integer, List<Broker.NamedLane>> lanes = logs.split(own, Broker.NamedLane::topic);
+        Map<Integer, List<Broker.NamedPartition>> lanes =
+                logs.split(own, Broker.NamedPartition::topic);
         List<Integer> order = new ArrayList<>(lanes.keySet());
         // Polls begin with different logs, so that a busy one does not starve the others.
         Collections.rotate(order, (int) Hashes.mix(nowNanos));

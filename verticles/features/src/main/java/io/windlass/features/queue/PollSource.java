@@ -2,7 +2,7 @@ package io.windlass.features.queue;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.protocol.Broker;
+import io.windlass.kernel.spi.queue.Broker;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -15,7 +15,8 @@ interface PollSource {
      * @param group as its coordinator has it
      * @param lanes by log; the coordinator is always among the logs
      */
-    record Assignment(Group group, Map<Integer, List<Broker.NamedLane>> lanes, long nowNanos) {}
+    record Assignment(
+            Group group, Map<Integer, List<Broker.NamedPartition>> lanes, long nowNanos) {}
 
     /** Offers the next messages of the member's lanes in one log. */
     Plan.Step<Topics> collect(

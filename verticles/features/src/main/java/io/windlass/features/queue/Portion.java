@@ -1,6 +1,6 @@
 package io.windlass.features.queue;
 
-import io.windlass.kernel.protocol.Broker;
+import io.windlass.kernel.spi.queue.Broker;
 import java.util.Optional;
 
 /**
@@ -12,7 +12,7 @@ import java.util.Optional;
 record Portion(String topic, Lane.Id lane, long from, long to, int deliveries, boolean isNew) {
     /** Its lane. The mirror of a topic in Kafka has no row for it before the first delivery. */
     Optional<Lane> find(Topics state, Group.Id group) {
-        Broker.NamedLane name = new Broker.NamedLane(topic, lane.partition());
+        Broker.NamedPartition name = new Broker.NamedPartition(topic, lane.partition());
         return state.lane(lane)
                 .or(() -> state.lane(group.tenant(), name))
                 .filter(found -> found.id().equals(lane));

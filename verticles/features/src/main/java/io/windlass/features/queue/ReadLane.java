@@ -1,11 +1,11 @@
 package io.windlass.features.queue;
 
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.ports.Unpacker;
-import io.windlass.kernel.protocol.KeyedValue;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.spi.queue.KeyedValue;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.windlass.features.queue;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.kernel.field.FieldTypes;
-import io.windlass.kernel.protocol.KeyedValue;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.spi.queue.KeyedValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -1,7 +1,7 @@
 package io.windlass.features.queue;
 
-import io.windlass.kernel.protocol.KeyedValue;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.spi.queue.KeyedValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 

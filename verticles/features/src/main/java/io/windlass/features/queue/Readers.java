@@ -1,11 +1,11 @@
 package io.windlass.features.queue;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.kernel.protocol.Broker;
-import io.windlass.kernel.protocol.ReaderGroups;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.ReaderGroups;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
@@ -166,8 +166,8 @@ final class Readers {
     }
 
     /** The partitions in which a group has read; committed rows only. */
-    List<Broker.NamedLane> lanesOf(Group group) {
-        List<Broker.NamedLane> lanes = new ArrayList<>();
+    List<Broker.NamedPartition> lanesOf(Group group) {
+        List<Broker.NamedPartition> lanes = new ArrayList<>();
         for (Progress one : progressOf(group)) {
             int topic = one.id().topic();
             topics.byNumber
@@ -175,7 +175,7 @@ final class Readers {
                     .forEach(
                             found ->
                                     lanes.add(
-                                            new Broker.NamedLane(
+                                            new Broker.NamedPartition(
                                                     found.id().topic(), one.id().partition())));
         }
         return lanes;
@@ -197,7 +197,7 @@ final class Readers {
     }
 
     /** The committed offset of a group in a lane, -1 if it has none. */
-    ReaderGroups.Committed committed(Group.Id id, Broker.NamedLane lane) {
+    ReaderGroups.Committed committed(Group.Id id, Broker.NamedPartition lane) {
         return topics.lane(id.tenant(), lane)
                 .flatMap(found -> progress.find(Progress.Id.of(id, found.id())))
                 .map(found -> new ReaderGroups.Committed(lane, found.committed(), found.note()))

@@ -1,6 +1,6 @@
 package io.windlass.features.queue;
 
-import io.windlass.kernel.protocol.KeyedValue;
+import io.windlass.kernel.spi.queue.KeyedValue;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

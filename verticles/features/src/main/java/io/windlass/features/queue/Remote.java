@@ -4,10 +4,10 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
-import io.windlass.kernel.protocol.Broker;
-import io.windlass.kernel.protocol.Broker.NamedLane;
-import io.windlass.kernel.protocol.RemoteBroker;
-import io.windlass.kernel.protocol.RemoteBroker.Session;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.Broker.NamedPartition;
+import io.windlass.kernel.spi.queue.RemoteBroker;
+import io.windlass.kernel.spi.queue.RemoteBroker.Session;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +50,10 @@ record Remote(RemoteBroker broker) {
                 : Optional.of(Answer.rejected(QueueRejection.PARTITION_NOT_FOUND));
     }
 
-    static List<NamedLane> lanes(String topic, int partitions) {
-        return IntStream.range(0, partitions).mapToObj(one -> new NamedLane(topic, one)).toList();
+    static List<NamedPartition> lanes(String topic, int partitions) {
+        return IntStream.range(0, partitions)
+                .mapToObj(one -> new NamedPartition(topic, one))
+                .toList();
     }
 
     static Step<Topics> done(Document document) {
@@ -63,7 +65,7 @@ record Remote(RemoteBroker broker) {
     }
 
     /** The end offsets of lanes, without those that another program has deleted in Kafka. */
-    static Map<NamedLane, Long> ends(Session kafka, List<NamedLane> lanes) {
+    static Map<NamedPartition, Long> ends(Session kafka, List<NamedPartition> lanes) {
         Map<String, Integer> counts = new HashMap<>();
         lanes.forEach(lane -> counts.computeIfAbsent(lane.topic(), kafka::partitions));
         return kafka.offsets(

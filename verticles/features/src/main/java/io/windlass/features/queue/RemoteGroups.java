@@ -3,9 +3,9 @@ package io.windlass.features.queue;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
-import io.windlass.kernel.protocol.Broker;
-import io.windlass.kernel.protocol.Broker.NamedLane;
-import io.windlass.kernel.protocol.RemoteBroker.Session;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.Broker.NamedPartition;
+import io.windlass.kernel.spi.queue.RemoteBroker.Session;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -109,7 +109,7 @@ record RemoteGroups(Remote remote, Logs logs) {
         return logs.readAll(
                 rows -> rows.readers.committed(group),
                 found -> {
-                    Map<NamedLane, Long> offsets = new HashMap<>();
+                    Map<NamedPartition, Long> offsets = new HashMap<>();
                     found.stream()
                             .flatMap(List::stream)
                             .filter(one -> topics.contains(one.lane().topic()))

@@ -3,14 +3,14 @@ package io.windlass.features.queue;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.protocol.Broker;
-import io.windlass.kernel.protocol.Broker.NamedLane;
-import io.windlass.kernel.protocol.KeyedValue;
-import io.windlass.kernel.protocol.RemoteBroker;
-import io.windlass.kernel.protocol.RemoteBroker.Session;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Follower;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.Broker.NamedPartition;
+import io.windlass.kernel.spi.queue.KeyedValue;
+import io.windlass.kernel.spi.queue.RemoteBroker;
+import io.windlass.kernel.spi.queue.RemoteBroker.Session;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -71,11 +71,11 @@ final class RemoteLive implements Follower<Topics> {
         if (missing.isPresent()) {
             return missing.get();
         }
-        List<NamedLane> lanes =
+        List<NamedPartition> lanes =
                 wanted.partition()
-                        .map(one -> List.of(new NamedLane(topic, one)))
+                        .map(one -> List.of(new NamedPartition(topic, one)))
                         .orElseGet(() -> Remote.lanes(topic, partitions));
-        Map<NamedLane, Long> ends = kafka.offsets(lanes, Broker.LATEST);
+        Map<NamedPartition, Long> ends = kafka.offsets(lanes, Broker.LATEST);
         if (next.isEmpty()) {
             begin(lanes, kafka.offsets(lanes, Broker.EARLIEST), ends);
         }
@@ -89,7 +89,7 @@ final class RemoteLive implements Follower<Topics> {
         return Logs.DONE;
     }
 
-    private int read(Session kafka, NamedLane lane, long end) {
+    private int read(Session kafka, NamedPartition lane, long end) {
         int partition = lane.partition();
         long from = next.getOrDefault(partition, 0L);
         if (from >= end) {
@@ -106,9 +106,11 @@ final class RemoteLive implements Follower<Topics> {
     }
 
     private void begin(
-            List<NamedLane> lanes, Map<NamedLane, Long> starts, Map<NamedLane, Long> ends) {
+            List<NamedPartition> lanes,
+            Map<NamedPartition, Long> starts,
+            Map<NamedPartition, Long> ends) {
         List<LiveTopic.From> all = new ArrayList<>();
-        for (NamedLane lane : lanes) {
+        for (NamedPartition lane : lanes) {
             long from = wanted.from(starts.get(lane), ends.get(lane));
             next.put(lane.partition(), from);
             all.add(new LiveTopic.From(lane.partition(), from));

@@ -7,11 +7,11 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.protocol.Broker;
-import io.windlass.kernel.protocol.Broker.NamedLane;
-import io.windlass.kernel.protocol.KeyedValue;
-import io.windlass.kernel.protocol.RemoteBroker;
-import io.windlass.kernel.protocol.RemoteBroker.Session;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.Broker.NamedPartition;
+import io.windlass.kernel.spi.queue.KeyedValue;
+import io.windlass.kernel.spi.queue.RemoteBroker;
+import io.windlass.kernel.spi.queue.RemoteBroker.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ record RemoteMessages(Remote remote, Logs logs) {
     }
 
     private Step<Topics> seek(Session kafka, ReadRequest request) {
-        NamedLane lane = lane(request);
+        NamedPartition lane = lane(request);
         Optional<Answer> missing = Remote.missing(kafka.partitions(lane.topic()), lane.partition());
         if (missing.isPresent()) {
             return new Plan.Done<>(missing.get());
@@ -89,7 +89,7 @@ record RemoteMessages(Remote remote, Logs logs) {
 
     private Step<Topics> page(
             Session kafka, ReadRequest request, long from, long end, long waitNanos) {
-        NamedLane lane = lane(request);
+        NamedPartition lane = lane(request);
         if (from >= end && waitNanos > 0) {
             long left = waitNanos - Remote.PAUSE_NANOS;
             Step<Topics> again =
@@ -134,7 +134,7 @@ record RemoteMessages(Remote remote, Logs logs) {
                 return Remote.done(new ReadLetters.Page(page, Optional.of(cursor)));
             }
             DeadLetter.Id at = letters.get(i).id();
-            NamedLane lane = new NamedLane(topic, at.partition());
+            NamedPartition lane = new NamedPartition(topic, at.partition());
             for (KeyedValue content :
                     kafka.read(lane, at.offset(), at.offset() + 1, 1).messages().values()) {
                 page.add(ReadLetters.Told.of(letters.get(i), content));
@@ -144,11 +144,11 @@ record RemoteMessages(Remote remote, Logs logs) {
         return Remote.done(new ReadLetters.Page(page, Optional.empty()));
     }
 
-    private static NamedLane lane(ReadRequest request) {
-        return new NamedLane(request.topic().topic(), request.partition());
+    private static NamedPartition lane(ReadRequest request) {
+        return new NamedPartition(request.topic().topic(), request.partition());
     }
 
-    private static long offset(Session kafka, NamedLane lane, long timeMillis) {
+    private static long offset(Session kafka, NamedPartition lane, long timeMillis) {
         return kafka.offsets(List.of(lane), timeMillis).get(lane);
     }
 }

@@ -3,10 +3,10 @@ package io.windlass.features.queue;
 import io.windlass.base.wire.Hashes;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan.Step;
-import io.windlass.kernel.protocol.Broker;
-import io.windlass.kernel.protocol.Broker.NamedLane;
-import io.windlass.kernel.protocol.KeyedValue;
-import io.windlass.kernel.protocol.RemoteBroker.Session;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.Broker.NamedPartition;
+import io.windlass.kernel.spi.queue.KeyedValue;
+import io.windlass.kernel.spi.queue.RemoteBroker.Session;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
      *
      * @param isNew whether it has none here, so that its offset in Kafka counts
      */
-    private record Cursor(NamedLane lane, Progress progress, boolean isNew) {}
+    private record Cursor(NamedPartition lane, Progress progress, boolean isNew) {}
 
     @Override
     public Step<Topics> collect(
@@ -42,7 +42,8 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
     @Override
     public Step<Topics> await(
             Assignment assignment, long waitNanos, Function<Boolean, Step<Topics>> then) {
-        List<NamedLane> lanes = assignment.lanes().values().stream().flatMap(List::stream).toList();
+        List<NamedPartition> lanes =
+                assignment.lanes().values().stream().flatMap(List::stream).toList();
         return cursors(
                 assignment,
                 lanes,
@@ -72,16 +73,16 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
 
     private Step<Topics> cursors(
             Assignment assignment,
-            List<NamedLane> lanes,
+            List<NamedPartition> lanes,
             Function<List<Cursor>, Step<Topics>> then) {
         return logs.lookUp(
                 lanes,
-                NamedLane::topic,
+                NamedPartition::topic,
                 (rows, name) -> cursor(rows, assignment.group(), name),
                 found -> then.apply(found.stream().flatMap(Optional::stream).toList()));
     }
 
-    private Optional<Cursor> cursor(Topics rows, Group group, NamedLane name) {
+    private Optional<Cursor> cursor(Topics rows, Group group, NamedPartition name) {
         return rows.lane(logs.tenant(), name)
                 .map(lane -> rows.readers.progress(group, lane))
                 .map(found -> new Cursor(name, found, !rows.readers.progress.contains(found.id())));
@@ -89,7 +90,8 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
 
     private static List<DeliverableRange> reaches(
             Session kafka, List<Cursor> cursors, long nowNanos) {
-        Map<NamedLane, Long> ends = Remote.ends(kafka, cursors.stream().map(Cursor::lane).toList());
+        Map<NamedPartition, Long> ends =
+                Remote.ends(kafka, cursors.stream().map(Cursor::lane).toList());
         List<DeliverableRange> all = new ArrayList<>();
         for (Cursor cursor : cursors) {
             if (ends.containsKey(cursor.lane)) {
@@ -110,19 +112,19 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
     private static void offer(
             Session kafka, Assignment assignment, List<Cursor> cursors, Handout handout) {
         List<DeliverableRange> reaches = reaches(kafka, cursors, assignment.nowNanos());
-        Map<NamedLane, Long> starts =
+        Map<NamedPartition, Long> starts =
                 new HashMap<>(
                         kafka.offsets(
                                 reaches.stream().map(DeliverableRange::name).toList(),
                                 Broker.EARLIEST));
-        List<NamedLane> unread =
+        List<NamedPartition> unread =
                 cursors.stream()
                         .filter(Cursor::isNew)
                         .map(Cursor::lane)
                         .filter(starts::containsKey)
                         .toList();
         if (!unread.isEmpty()) {
-            Map<NamedLane, Long> committed = kafka.committed(assignment.group().id().group());
+            Map<NamedPartition, Long> committed = kafka.committed(assignment.group().id().group());
             unread.forEach(lane -> starts.merge(lane, committed.getOrDefault(lane, 0L), Math::max));
         }
         reaches.forEach(reach -> handout.skip(reach, starts.get(reach.name())));

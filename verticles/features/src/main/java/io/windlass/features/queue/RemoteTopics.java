@@ -7,9 +7,9 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.field.FieldType;
-import io.windlass.kernel.protocol.Broker;
-import io.windlass.kernel.protocol.Broker.NamedLane;
-import io.windlass.kernel.protocol.Broker.TopicTerms;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.Broker.NamedPartition;
+import io.windlass.kernel.spi.queue.Broker.TopicTerms;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -86,15 +86,16 @@ record RemoteTopics(Remote remote, Logs logs) {
     Step<Topics> partitions(Topic.Id id) {
         return remote.call(
                 kafka -> {
-                    List<NamedLane> lanes = Remote.lanes(id.topic(), kafka.partitions(id.topic()));
+                    List<NamedPartition> lanes =
+                            Remote.lanes(id.topic(), kafka.partitions(id.topic()));
                     if (lanes.isEmpty()) {
                         return Remote.refused(QueueRejection.TOPIC_NOT_FOUND);
                     }
-                    Map<NamedLane, Long> starts = kafka.offsets(lanes, Broker.EARLIEST);
-                    Map<NamedLane, Long> ends = kafka.offsets(lanes, Broker.LATEST);
+                    Map<NamedPartition, Long> starts = kafka.offsets(lanes, Broker.EARLIEST);
+                    Map<NamedPartition, Long> ends = kafka.offsets(lanes, Broker.LATEST);
                     Map<Integer, Long> sizes = kafka.sizes(id.topic());
                     List<ShowPartitions.Part> parts = new ArrayList<>();
-                    for (NamedLane lane : lanes) {
+                    for (NamedPartition lane : lanes) {
                         long bytes = sizes.getOrDefault(lane.partition(), 0L);
                         parts.add(
                                 new ShowPartitions.Part(

@@ -1,9 +1,9 @@
 package io.windlass.features.queue;
 
-import io.windlass.kernel.protocol.Broker;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,8 +33,8 @@ record SetOffsets(Group.Id group, String member, int generation, List<Offset> of
      * @param note consumer-defined metadata, returned with the offset
      */
     record Offset(String topic, int partition, long offset, String note) {
-        Broker.NamedLane lane() {
-            return new Broker.NamedLane(topic, partition);
+        Broker.NamedPartition lane() {
+            return new Broker.NamedPartition(topic, partition);
         }
 
         /** A copy with a number in place of earliest or latest. */

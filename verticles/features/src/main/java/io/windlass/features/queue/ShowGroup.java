@@ -2,9 +2,9 @@ package io.windlass.features.queue;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.protocol.Broker;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +16,8 @@ final class ShowGroup implements Verb.Gathering<Topics> {
     private final Group.Id id;
     private final List<GroupState.Reader> members = new ArrayList<>();
     private final List<Group.Change> changes = new ArrayList<>();
-    private final Map<Broker.NamedLane, Optional<String>> owners = new TreeMap<>(Lanes.ORDER);
-    private final Map<Broker.NamedLane, GroupState.Share> shares = new TreeMap<>(Lanes.ORDER);
+    private final Map<Broker.NamedPartition, Optional<String>> owners = new TreeMap<>(Lanes.ORDER);
+    private final Map<Broker.NamedPartition, GroupState.Share> shares = new TreeMap<>(Lanes.ORDER);
     private boolean exists;
     private boolean isSecondRound;
 

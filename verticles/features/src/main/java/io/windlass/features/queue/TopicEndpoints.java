@@ -11,9 +11,9 @@ import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.ports.Unpacker;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.List;
 import java.util.Optional;
 

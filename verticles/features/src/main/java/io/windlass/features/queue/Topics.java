@@ -1,8 +1,8 @@
 package io.windlass.features.queue;
 
-import io.windlass.kernel.protocol.Broker;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -141,7 +141,7 @@ final class Topics {
     }
 
     /** A partition by the name of its topic. */
-    Optional<Lane> lane(int tenant, Broker.NamedLane named) {
+    Optional<Lane> lane(int tenant, Broker.NamedPartition named) {
         return topics.find(new Topic.Id(tenant, named.topic()))
                 .filter(
                         topic ->

@@ -1,7 +1,7 @@
 package io.windlass.features.friends;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Trails;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,10 +9,10 @@ import java.util.function.Consumer;
 
 /** The steps of all things in their order. */
 final class KeptTrails implements Trails {
-    final List<Step> steps = new ArrayList<>();
+    final List<Location> steps = new ArrayList<>();
 
     @Override
-    public void add(Thing thing, Step step) {
+    public void add(Thing thing, Location step) {
         steps.add(step);
     }
 
@@ -27,7 +27,7 @@ final class KeptTrails implements Trails {
             long fromNanos,
             long toNanos,
             int countMax,
-            Consumer<Optional<List<Step>>> onRead) {
+            Consumer<Optional<List<Location>>> onRead) {
         onRead.accept(
                 Optional.of(
                         steps.stream()

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.Members;
-import io.windlass.kernel.ports.Trails;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.spi.locations.Trails;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ class LocationHistoryTest {
     @Test
     void noLocationIsOnTwoPages() {
         for (long second : List.of(1, 2, 2, 3)) {
-            trails.steps.add(new Trails.Step(second * SECOND, 0, 0));
+            trails.steps.add(new Trails.Location(second * SECOND, 0, 0));
         }
         assertEquals("1 next 1970-01-01T00:00:02.000000000Z", page(0));
         assertEquals("2 next 1970-01-01T00:00:03.000000000Z", page(2));

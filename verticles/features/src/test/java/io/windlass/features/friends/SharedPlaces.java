@@ -1,7 +1,7 @@
 package io.windlass.features.friends;
 
-import io.windlass.kernel.ports.Positions;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Positions;
+import io.windlass.kernel.spi.locations.Trails;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
 
 /** Places that several towns share, as an engine outside has them. */
 final class SharedPlaces implements Positions {
-    private final Map<Trails.Thing, Trails.Step> newest = new HashMap<>();
+    private final Map<Trails.Thing, Trails.Location> newest = new HashMap<>();
     private final List<Reader> readers = new ArrayList<>();
 
     /** The number of channels with a subscriber. */
@@ -26,7 +26,7 @@ final class SharedPlaces implements Positions {
     }
 
     @Override
-    public void tell(Trails.Thing thing, Trails.Step step, long endNanos) {
+    public void tell(Trails.Thing thing, Trails.Location step, long endNanos) {
         newest.put(thing, step);
         readers.forEach(reader -> reader.hear(thing));
     }
@@ -60,7 +60,7 @@ final class SharedPlaces implements Positions {
         }
 
         @Override
-        public void take(BiConsumer<Trails.Thing, Trails.Step> reader) {
+        public void take(BiConsumer<Trails.Thing, Trails.Location> reader) {
             news.forEach(thing -> reader.accept(thing, newest.get(thing)));
             news.clear();
         }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.kernel.feature.contract.Seeds;
-import io.windlass.kernel.ports.Unpacker;
-import io.windlass.kernel.protocol.KeyedValue;
+import io.windlass.kernel.spi.queue.KeyedValue;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

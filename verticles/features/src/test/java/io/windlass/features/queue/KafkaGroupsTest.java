@@ -10,15 +10,15 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Plans;
-import io.windlass.kernel.ports.Unpacker;
-import io.windlass.kernel.protocol.Broker;
-import io.windlass.kernel.protocol.ReaderGroups.Committed;
-import io.windlass.kernel.protocol.ReaderGroups.GroupId;
-import io.windlass.kernel.protocol.ReaderGroups.GroupState;
-import io.windlass.kernel.protocol.ReaderGroups.Joining;
-import io.windlass.kernel.protocol.ReaderGroups.MemberId;
-import io.windlass.kernel.protocol.ReaderGroups.MemberState;
-import io.windlass.kernel.protocol.ReaderGroups.Protocol;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.ReaderGroups.Committed;
+import io.windlass.kernel.spi.queue.ReaderGroups.GroupId;
+import io.windlass.kernel.spi.queue.ReaderGroups.GroupState;
+import io.windlass.kernel.spi.queue.ReaderGroups.Joining;
+import io.windlass.kernel.spi.queue.ReaderGroups.MemberId;
+import io.windlass.kernel.spi.queue.ReaderGroups.MemberState;
+import io.windlass.kernel.spi.queue.ReaderGroups.Protocol;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ class KafkaGroupsTest {
 
     @Test
     void aBatchThatIsTooLargeIsToldApartFromABrokenOne() {
-        Broker.NamedLane lane = new Broker.NamedLane("orders", 0);
+        Broker.NamedPartition lane = new Broker.NamedPartition("orders", 0);
         assertTrue(
                 broker.append(0, lane, new byte[2 << 20]).toString().contains("command-too-large"));
         assertTrue(broker.append(0, lane, new byte[80]).toString().contains("unsound-batch"));
@@ -95,7 +95,7 @@ class KafkaGroupsTest {
         return Plans.run(
                 broker.commit(
                         new MemberId(GROUP, member, generation),
-                        List.of(new Committed(new Broker.NamedLane("orders", 0), offset, ""))),
+                        List.of(new Committed(new Broker.NamedPartition("orders", 0), offset, ""))),
                 List.of(run));
     }
 

@@ -3,7 +3,7 @@ package io.windlass.features.queue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.kernel.ports.Unpacker;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;

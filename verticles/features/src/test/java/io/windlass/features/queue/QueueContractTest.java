@@ -1,10 +1,9 @@
 package io.windlass.features.queue;
 
-
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.GoldenEvents;
 import io.windlass.kernel.feature.contract.Seeds;
-import io.windlass.kernel.ports.Unpacker;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

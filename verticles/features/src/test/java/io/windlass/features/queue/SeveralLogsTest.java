@@ -10,12 +10,12 @@ import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.Plans;
-import io.windlass.kernel.ports.Unpacker;
-import io.windlass.kernel.protocol.Broker;
-import io.windlass.kernel.protocol.ReaderGroups;
-import io.windlass.kernel.protocol.ReaderGroups.Committed;
-import io.windlass.kernel.protocol.ReaderGroups.GroupId;
-import io.windlass.kernel.protocol.ReaderGroups.MemberId;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.ReaderGroups;
+import io.windlass.kernel.spi.queue.ReaderGroups.Committed;
+import io.windlass.kernel.spi.queue.ReaderGroups.GroupId;
+import io.windlass.kernel.spi.queue.ReaderGroups.MemberId;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +123,10 @@ class SeveralLogsTest {
     void aFetchThatWaitedInVainForMoreReturnsTheBatchesInTheRequestedOrder() {
         List<Broker.Wanted> wanted =
                 Stream.of(SECOND, FIRST)
-                        .map(topic -> new Broker.Wanted(new Broker.NamedLane(topic, 0), 0, 1 << 20))
+                        .map(
+                                topic ->
+                                        new Broker.Wanted(
+                                                new Broker.NamedPartition(topic, 0), 0, 1 << 20))
                         .toList();
         List<Broker.Found> found = new ArrayList<>();
 
@@ -182,9 +185,11 @@ class SeveralLogsTest {
                 broker.commit(
                         member,
                         List.of(
-                                new Committed(new Broker.NamedLane(FIRST, 0), 1, ""),
+                                new Committed(new Broker.NamedPartition(FIRST, 0), 1, ""),
                                 new Committed(
-                                        new Broker.NamedLane(SECOND, secondPartition), 1, ""))));
+                                        new Broker.NamedPartition(SECOND, secondPartition),
+                                        1,
+                                        ""))));
     }
 
     private List<Committed> committed() {

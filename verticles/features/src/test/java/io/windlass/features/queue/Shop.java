@@ -3,7 +3,7 @@ package io.windlass.features.queue;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.JsonText;
-import io.windlass.kernel.ports.Unpacker;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.windlass.edge.external.kafka;
 
-import io.windlass.kernel.protocol.KeyedValue;
-import io.windlass.kernel.protocol.RemoteBroker;
+import io.windlass.kernel.spi.queue.KeyedValue;
+import io.windlass.kernel.spi.queue.RemoteBroker;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;

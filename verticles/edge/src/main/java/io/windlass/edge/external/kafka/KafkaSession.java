@@ -1,9 +1,9 @@
 package io.windlass.edge.external.kafka;
 
-import io.windlass.kernel.protocol.Broker;
-import io.windlass.kernel.protocol.Broker.NamedLane;
-import io.windlass.kernel.protocol.Broker.TopicTerms;
-import io.windlass.kernel.protocol.RemoteBroker;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.Broker.NamedPartition;
+import io.windlass.kernel.spi.queue.Broker.TopicTerms;
+import io.windlass.kernel.spi.queue.RemoteBroker;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -88,7 +88,7 @@ final class KafkaSession implements RemoteBroker.Session {
     }
 
     @Override
-    public Map<NamedLane, Long> offsets(List<NamedLane> lanes, long timeMillis) {
+    public Map<NamedPartition, Long> offsets(List<NamedPartition> lanes, long timeMillis) {
         Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
         lanes.forEach(lane -> wanted.put(partition(lane), spec(timeMillis)));
         var options = new ListOffsetsOptions(IsolationLevel.READ_COMMITTED);
@@ -98,20 +98,20 @@ final class KafkaSession implements RemoteBroker.Session {
     }
 
     @Override
-    public RemoteBroker.Fetched read(NamedLane lane, long from, long to, int limit) {
+    public RemoteBroker.Fetched read(NamedPartition lane, long from, long to, int limit) {
         return clients.withConsumer(
                 consumer -> KafkaRecords.read(consumer, partition(lane), from, to, limit));
     }
 
     @Override
-    public Map<NamedLane, Long> committed(String group) {
+    public Map<NamedPartition, Long> committed(String group) {
         var offsets =
                 clients.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata();
         return byLane(KafkaClients.await(offsets), found -> found == null ? -1 : found.offset());
     }
 
     @Override
-    public void commit(String group, Map<NamedLane, Long> offsets) {
+    public void commit(String group, Map<NamedPartition, Long> offsets) {
         Map<TopicPartition, OffsetAndMetadata> all = new HashMap<>();
         offsets.forEach((lane, offset) -> all.put(partition(lane), new OffsetAndMetadata(offset)));
         change(
@@ -145,17 +145,17 @@ final class KafkaSession implements RemoteBroker.Session {
                 : OffsetSpec.forTimestamp(timeMillis);
     }
 
-    private static TopicPartition partition(NamedLane lane) {
+    private static TopicPartition partition(NamedPartition lane) {
         return new TopicPartition(lane.topic(), lane.partition());
     }
 
-    private static <T> Map<NamedLane, Long> byLane(
+    private static <T> Map<NamedPartition, Long> byLane(
             Map<TopicPartition, T> found, ToLongFunction<T> offset) {
-        Map<NamedLane, Long> offsets = new HashMap<>();
+        Map<NamedPartition, Long> offsets = new HashMap<>();
         found.forEach(
                 (at, value) ->
                         offsets.put(
-                                new NamedLane(at.topic(), at.partition()),
+                                new NamedPartition(at.topic(), at.partition()),
                                 offset.applyAsLong(value)));
         return offsets;
     }

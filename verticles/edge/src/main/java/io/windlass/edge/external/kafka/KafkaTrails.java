@@ -9,7 +9,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Timestamps;
 import io.windlass.edge.external.EngineStatus;
 import io.windlass.edge.json.JsonWriter;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Trails;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -42,7 +42,7 @@ public final class KafkaTrails implements Trails {
     /** Used by the worker alone. */
     private Optional<Producer<String, String>> producer = Optional.empty();
 
-    private record Told(Thing thing, Step step) {}
+    private record Told(Thing thing, Location step) {}
 
     /**
      * Begins to send.
@@ -58,7 +58,7 @@ public final class KafkaTrails implements Trails {
     }
 
     @Override
-    public void add(Thing thing, Step step) {
+    public void add(Thing thing, Location step) {
         kept.add(thing, step);
         if (waitingCount.get() < WAITING_MAX) {
             waitingCount.incrementAndGet();
@@ -78,7 +78,7 @@ public final class KafkaTrails implements Trails {
             long fromNanos,
             long toNanos,
             int countMax,
-            Consumer<Optional<List<Step>>> onRead) {
+            Consumer<Optional<List<Location>>> onRead) {
         kept.read(thing, fromNanos, toNanos, countMax, onRead);
     }
 

@@ -1,6 +1,6 @@
 package io.windlass.edge.external.kafka;
 
-import io.windlass.kernel.protocol.Broker.TopicTerms;
+import io.windlass.kernel.spi.queue.Broker.TopicTerms;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

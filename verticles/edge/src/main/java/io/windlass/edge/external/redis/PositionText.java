@@ -7,7 +7,7 @@ import io.windlass.edge.json.JsonReader;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.ports.Clock;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Trails;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.Map;
@@ -32,7 +32,7 @@ record PositionText(String prefix, Clock clock) {
     }
 
     /** Renders a location as JSON. */
-    String write(Trails.Thing thing, Trails.Step step) {
+    String write(Trails.Thing thing, Trails.Location step) {
         Coordinates place = Coordinates.ofPacked(step.place());
         return JsonWriter.write(
                         out -> {
@@ -47,7 +47,7 @@ record PositionText(String prefix, Clock clock) {
     /**
      * Parses a location; empty if invalid. A missing or future timestamp becomes the current time.
      */
-    Optional<Trails.Step> read(Response json) {
+    Optional<Trails.Location> read(Response json) {
         if (!(JsonReader.read(json.toBytes()) instanceof Read.Good<Map<String, Object>> good)) {
             return Optional.empty();
         }
@@ -59,7 +59,7 @@ record PositionText(String prefix, Clock clock) {
             long now = clock.epochNanos();
             Object time = members.get(TIME);
             long nanos = time == null ? now : Math.min(now, nanos(time.toString()));
-            return Optional.of(new Trails.Step(nanos, place.packed(), 0));
+            return Optional.of(new Trails.Location(nanos, place.packed(), 0));
         } catch (IllegalArgumentException | DateTimeException | ArithmeticException wrong) {
             return Optional.empty();
         }

@@ -4,8 +4,8 @@ import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
-import io.windlass.kernel.ports.Positions;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Positions;
+import io.windlass.kernel.spi.locations.Trails;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -118,7 +118,7 @@ final class RedisFollowings implements RedisChannels.Listener {
         }
     }
 
-    private record Update(Trails.Thing thing, Trails.Step step) {}
+    private record Update(Trails.Thing thing, Trails.Location step) {}
 
     /** The subscriptions of one partition and its queue of location updates. */
     private final class Inbox implements Positions.Following {
@@ -158,7 +158,7 @@ final class RedisFollowings implements RedisChannels.Listener {
         }
 
         @Override
-        public void take(BiConsumer<Trails.Thing, Trails.Step> reader) {
+        public void take(BiConsumer<Trails.Thing, Trails.Location> reader) {
             for (Update told = waiting.poll(); told != null; told = waiting.poll()) {
                 count.decrementAndGet();
                 reader.accept(told.thing(), told.step());

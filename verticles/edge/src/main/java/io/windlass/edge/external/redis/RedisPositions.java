@@ -6,8 +6,8 @@ import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import io.windlass.edge.external.EngineStatus;
 import io.windlass.kernel.ports.Clock;
-import io.windlass.kernel.ports.Positions;
-import io.windlass.kernel.ports.Trails;
+import io.windlass.kernel.spi.locations.Positions;
+import io.windlass.kernel.spi.locations.Trails;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class RedisPositions implements Positions {
     private final EngineStatus status =
             new EngineStatus("Redis refuses locations, they wait", "Redis takes locations again");
 
-    private record Update(Trails.Thing thing, Trails.Step step, long endNanos) {}
+    private record Update(Trails.Thing thing, Trails.Location step, long endNanos) {}
 
     /**
      * Starts exchanging locations over the node's connection.
@@ -61,7 +61,7 @@ public final class RedisPositions implements Positions {
     }
 
     @Override
-    public void tell(Trails.Thing thing, Trails.Step step, long endNanos) {
+    public void tell(Trails.Thing thing, Trails.Location step, long endNanos) {
         synchronized (waiting) {
             String key = text.key(thing);
             waiting.remove(key);

@@ -4,7 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
-import io.windlass.kernel.ports.SortedSets;
+import io.windlass.kernel.spi.ranks.SortedSets;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

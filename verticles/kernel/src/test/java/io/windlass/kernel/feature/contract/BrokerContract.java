@@ -4,14 +4,14 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.protocol.Broker;
-import io.windlass.kernel.protocol.ReaderGroups.Committed;
-import io.windlass.kernel.protocol.ReaderGroups.GroupId;
-import io.windlass.kernel.protocol.ReaderGroups.GroupState;
-import io.windlass.kernel.protocol.ReaderGroups.Joining;
-import io.windlass.kernel.protocol.ReaderGroups.MemberId;
-import io.windlass.kernel.protocol.ReaderGroups.MemberState;
-import io.windlass.kernel.protocol.ReaderGroups.Protocol;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.ReaderGroups.Committed;
+import io.windlass.kernel.spi.queue.ReaderGroups.GroupId;
+import io.windlass.kernel.spi.queue.ReaderGroups.GroupState;
+import io.windlass.kernel.spi.queue.ReaderGroups.Joining;
+import io.windlass.kernel.spi.queue.ReaderGroups.MemberId;
+import io.windlass.kernel.spi.queue.ReaderGroups.MemberState;
+import io.windlass.kernel.spi.queue.ReaderGroups.Protocol;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ final class BrokerContract {
     }
 
     private static Committed committed(Random random) {
-        Broker.NamedLane lane = new Broker.NamedLane("orders", random.nextInt(2));
+        Broker.NamedPartition lane = new Broker.NamedPartition("orders", random.nextInt(2));
         return new Committed(lane, random.nextInt(5), "note");
     }
 
@@ -76,7 +76,7 @@ final class BrokerContract {
 
     private static <S> void append(Broker<S> broker, LiveRun<S> live, Random random) {
         byte[] batch = SampleBatch.of(random.nextInt(3), random.nextInt(3));
-        Broker.NamedLane lane = new Broker.NamedLane("orders", 0);
+        Broker.NamedPartition lane = new Broker.NamedPartition("orders", 0);
         if (broker.append(0, lane, batch) instanceof Read.Good<Verb.Intent<S>> good) {
             submit(live, good.value());
         } else {

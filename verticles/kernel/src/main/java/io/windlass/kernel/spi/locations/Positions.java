@@ -1,4 +1,4 @@
-package io.windlass.kernel.ports;
+package io.windlass.kernel.spi.locations;
 
 import java.util.function.BiConsumer;
 
@@ -19,7 +19,7 @@ public interface Positions {
      *
      * @param endNanos when the location expires, in nanoseconds since 1970
      */
-    void tell(Trails.Thing thing, Trails.Step step, long endNanos);
+    void tell(Trails.Thing thing, Trails.Location step, long endNanos);
 
     /** Creates an empty subscription. */
     Following open();
@@ -33,7 +33,7 @@ public interface Positions {
         void remove(Trails.Thing thing);
 
         /** Passes the updates received since the last call to {@code reader}, in order. */
-        void take(BiConsumer<Trails.Thing, Trails.Step> reader);
+        void take(BiConsumer<Trails.Thing, Trails.Location> reader);
 
         /** Unsubscribes from everything. */
         void close();

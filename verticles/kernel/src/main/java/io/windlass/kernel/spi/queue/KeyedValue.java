@@ -1,4 +1,4 @@
-package io.windlass.kernel.protocol;
+package io.windlass.kernel.spi.queue;
 
 import java.nio.ByteBuffer;
 import java.util.List;

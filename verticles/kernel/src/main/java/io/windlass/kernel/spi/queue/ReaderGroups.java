@@ -1,4 +1,4 @@
-package io.windlass.kernel.protocol;
+package io.windlass.kernel.spi.queue;
 
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
@@ -63,7 +63,7 @@ public interface ReaderGroups<S> {
             List<MemberState> members) {}
 
     /** A group's committed offset; negative if it has none. */
-    record Committed(Broker.NamedLane lane, long offset, String note) {}
+    record Committed(Broker.NamedPartition lane, long offset, String note) {}
 
     /** Joins a group, or joins it again. */
     Verb.Intent<S> join(Joining joining);
@@ -90,7 +90,7 @@ public interface ReaderGroups<S> {
      * Returns a group's committed offsets for {@code lanes}, or for all partitions if it is empty.
      */
     Plan<S> committed(
-            GroupId group, List<Broker.NamedLane> lanes, Consumer<List<Committed>> receiver);
+            GroupId group, List<Broker.NamedPartition> lanes, Consumer<List<Committed>> receiver);
 
     /** Describes the named groups, or all groups if {@code names} is empty. */
     Plan<S> groups(int tenant, List<String> names, Consumer<List<GroupState>> receiver);

@@ -1,4 +1,4 @@
-package io.windlass.kernel.ports;
+package io.windlass.kernel.spi.locations;
 
 import io.windlass.base.wire.Id128;
 import java.util.List;
@@ -14,7 +14,7 @@ public interface Trails {
     Trails NONE =
             new Trails() {
                 @Override
-                public void add(Thing thing, Step step) {}
+                public void add(Thing thing, Location step) {}
 
                 @Override
                 public void erase(Id128 thing, long untilNanos) {}
@@ -25,7 +25,7 @@ public interface Trails {
                         long fromNanos,
                         long toNanos,
                         int countMax,
-                        Consumer<Optional<List<Step>>> onRead) {
+                        Consumer<Optional<List<Location>>> onRead) {
                     onRead.accept(Optional.of(List.of()));
                 }
             };
@@ -37,7 +37,7 @@ public interface Trails {
      * @param place as {@link io.windlass.base.geo.Coordinates#packed}
      * @param accuracyMetres the accuracy of the location; 0 if unknown
      */
-    record Step(long timeNanos, long place, int accuracyMetres) {}
+    record Location(long timeNanos, long place, int accuracyMetres) {}
 
     /**
      * A tracked object.
@@ -49,7 +49,7 @@ public interface Trails {
     record Thing(Id128 key, int tenant, String name) {}
 
     /** Adds a step of a thing. */
-    void add(Thing thing, Step step);
+    void add(Thing thing, Location step);
 
     /** Deletes the steps of a thing up to a time. */
     void erase(Id128 thing, long untilNanos);
@@ -66,5 +66,5 @@ public interface Trails {
             long fromNanos,
             long toNanos,
             int countMax,
-            Consumer<Optional<List<Step>>> onRead);
+            Consumer<Optional<List<Location>>> onRead);
 }

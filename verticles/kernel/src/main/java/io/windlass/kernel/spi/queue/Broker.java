@@ -1,4 +1,4 @@
-package io.windlass.kernel.protocol;
+package io.windlass.kernel.spi.queue;
 
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
@@ -32,10 +32,10 @@ public interface Broker<S> extends ReaderGroups<S> {
             String name, int partitions, long retentionMillis, Optional<Long> retentionBytes) {}
 
     /** A partition of a topic. */
-    record NamedLane(String topic, int partition) {}
+    record NamedPartition(String topic, int partition) {}
 
     /** A fetch request for one partition. */
-    record Wanted(NamedLane lane, long offset, int bytesMax) {}
+    record Wanted(NamedPartition lane, long offset, int bytesMax) {}
 
     /**
      * The limits of a fetch.
@@ -66,7 +66,8 @@ public interface Broker<S> extends ReaderGroups<S> {
      * The offset for a time in milliseconds since 1970, or for {@link #LATEST} or {@link
      * #EARLIEST}.
      */
-    record TimedOffset(NamedLane lane, long timeMillis, long offset, Optional<String> trouble) {}
+    record TimedOffset(
+            NamedPartition lane, long timeMillis, long offset, Optional<String> trouble) {}
 
     /** The topics with these names, or all of them if there are no names. */
     Plan<S> topics(int tenant, List<String> names, Consumer<List<TopicTerms>> receiver);
@@ -87,7 +88,7 @@ public interface Broker<S> extends ReaderGroups<S> {
      *
      * @return the command, or an error if {@code batch} is not a valid record batch
      */
-    Read<Verb.Intent<S>> append(int tenant, NamedLane lane, byte[] batch);
+    Read<Verb.Intent<S>> append(int tenant, NamedPartition lane, byte[] batch);
 
     /** Reads record batches of several partitions; the results have the order of {@code wanted}. */
     Plan<S> fetch(

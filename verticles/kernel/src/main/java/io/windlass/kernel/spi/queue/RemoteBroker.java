@@ -1,8 +1,8 @@
-package io.windlass.kernel.protocol;
+package io.windlass.kernel.spi.queue;
 
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.protocol.Broker.NamedLane;
-import io.windlass.kernel.protocol.Broker.TopicTerms;
+import io.windlass.kernel.spi.queue.Broker.NamedPartition;
+import io.windlass.kernel.spi.queue.Broker.TopicTerms;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -58,17 +58,17 @@ public interface RemoteBroker {
         /**
          * The offsets at a time, at {@link Broker#EARLIEST} or {@link Broker#LATEST}; -1 for none.
          */
-        Map<NamedLane, Long> offsets(List<NamedLane> lanes, long timeMillis);
+        Map<NamedPartition, Long> offsets(List<NamedPartition> lanes, long timeMillis);
 
         /**
          * Reads up to {@code limit} messages, and about 1 MiB, of the offsets {@code [from, to)}.
          */
-        Fetched read(NamedLane lane, long from, long to, int limit);
+        Fetched read(NamedPartition lane, long from, long to, int limit);
 
         /** The committed offsets of a consumer group. */
-        Map<NamedLane, Long> committed(String group);
+        Map<NamedPartition, Long> committed(String group);
 
         /** Commits offsets of a consumer group that has no members in Kafka. */
-        void commit(String group, Map<NamedLane, Long> offsets);
+        void commit(String group, Map<NamedPartition, Long> offsets);
     }
 }

@@ -1,4 +1,4 @@
-package io.windlass.kernel.ports;
+package io.windlass.kernel.spi.locations;
 
 import java.util.function.BiConsumer;
 
@@ -10,7 +10,7 @@ final class NoPositions implements Positions {
     }
 
     @Override
-    public void tell(Trails.Thing thing, Trails.Step step, long endNanos) {}
+    public void tell(Trails.Thing thing, Trails.Location step, long endNanos) {}
 
     @Override
     public Following open() {
@@ -25,7 +25,7 @@ final class NoPositions implements Positions {
         public void remove(Trails.Thing thing) {}
 
         @Override
-        public void take(BiConsumer<Trails.Thing, Trails.Step> reader) {}
+        public void take(BiConsumer<Trails.Thing, Trails.Location> reader) {}
 
         @Override
         public void close() {}

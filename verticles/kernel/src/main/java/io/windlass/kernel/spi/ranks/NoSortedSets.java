@@ -1,4 +1,4 @@
-package io.windlass.kernel.ports;
+package io.windlass.kernel.spi.ranks;
 
 import java.util.List;
 import java.util.Optional;
