@@ -14,11 +14,6 @@
   <artifactId>windlass-perf</artifactId>
   <name>Windlass perf</name>
 
-  <properties>
-    <!-- The pages of the manual are tests of one class. -->
-    <it.parallel>true</it.parallel>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.windlass</groupId>
@@ -33,10 +28,6 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-csv</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
@@ -44,17 +35,10 @@
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>
-    <!-- Runs the commands of the manual. -->
+    <!-- Finds the commands of the manual. -->
     <dependency>
       <groupId>io.windlass</groupId>
       <artifactId>windlass-server</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <!-- Finds free ports for the nodes that those commands talk to. -->
-    <dependency>
-      <groupId>io.windlass</groupId>
-      <artifactId>windlass-kernel</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -14,6 +14,11 @@
   <artifactId>windlass-server</artifactId>
   <name>Windlass server</name>
 
+  <properties>
+    <!-- The pages of the manual are tests of one class. -->
+    <it.parallel>true</it.parallel>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.windlass</groupId>
@@ -30,6 +35,18 @@
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-web-client</artifactId>
     </dependency>
     <dependency>
       <groupId>org.webjars</groupId>
@@ -80,11 +97,6 @@
       <artifactId>vertx-junit5</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-web-client</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -107,7 +119,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- What runs nodes and the commands of pages, for the tests of perf. -->
+          <!-- The commands of the manual, for the tests of perf. -->
           <execution>
             <goals>
               <goal>test-jar</goal>

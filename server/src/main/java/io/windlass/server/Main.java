@@ -3,10 +3,14 @@ package io.windlass.server;
 import ch.qos.logback.classic.LoggerContext;
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.edge.json.JsonWriter;
+import io.windlass.server.config.FileLimit;
+import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.NodeConfig;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
 import io.windlass.server.settings.SettingsReader;
+import io.windlass.server.systems.Features;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -45,14 +49,14 @@ public final class Main {
 
     private static void run(Settings settings) throws IOException {
         FileDisk disk = disk(Path.of(settings.text(Setting.DATA_DIR)));
-        NodePlan plan = NodePlan.of(settings, new GroupCounts(disk));
+        NodeConfig config = NodeConfig.of(settings, new GroupCounts(disk));
         LOG.info("starting; settings: {}", settings.changes());
-        LOG.info("limits: {}", JsonWriter.write(plan.allLimits()));
-        warnOfFewFiles(settings, plan);
-        Node node = new Node(plan, disk, Features::with, lastLine -> end(FAILED, lastLine));
+        LOG.info("limits: {}", JsonWriter.write(config.allLimits()));
+        warnOfFewFiles(settings, config);
+        Node node = new Node(config, disk, Features::with, lastLine -> end(FAILED, lastLine));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "stop"));
         node.start()
-                .onSuccess(port -> ready(plan, port))
+                .onSuccess(port -> ready(config, port))
                 .onFailure(problem -> end(FAILED, "cannot start: " + words(problem)));
     }
 
@@ -71,8 +75,8 @@ public final class Main {
         }
     }
 
-    private static void warnOfFewFiles(Settings settings, NodePlan plan) {
-        int connections = plan.http().settings().sizes().connections();
+    private static void warnOfFewFiles(Settings settings, NodeConfig config) {
+        int connections = config.http().settings().sizes().connections();
         if (connections < settings.count(Setting.HTTP_CONNECTIONS)) {
             LOG.warn(
                     "takes {} connections instead of http.connections={}: the process may open only"
@@ -83,8 +87,8 @@ public final class Main {
         }
     }
 
-    private static void ready(NodePlan plan, int port) {
-        System.out.println("ready " + plan.http().address(port));
+    private static void ready(NodeConfig config, int port) {
+        System.out.println("ready " + config.http().address(port));
         System.out.flush();
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * {@code --new-key [tenant [scopes]]}: makes a key, prints it once and the line for the settings.
  */
-final class NewKey {
+public final class NewKey {
     static final String ARGUMENT = "--new-key";
     private static final String USAGE =
             "use --new-key [tenant [read+write+score+operate]], tenant a number below 2^32";
@@ -18,7 +18,7 @@ final class NewKey {
 
     private NewKey() {}
 
-    static void print(List<String> arguments, PrintStream out) {
+    public static void print(List<String> arguments, PrintStream out) {
         if (arguments.size() > ARGUMENTS_MAX) {
             throw new SettingsException(USAGE);
         }

@@ -15,7 +15,20 @@ import io.windlass.edge.node.hosting.Pinning;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.NodeConfig;
 import io.windlass.server.meters.ProcessMeters;
+import io.windlass.server.partitions.DataGuard;
+import io.windlass.server.partitions.Leaders;
+import io.windlass.server.partitions.NodePartitions;
+import io.windlass.server.partitions.QueueNodes;
+import io.windlass.server.partitions.Replicas;
+import io.windlass.server.partitions.Upgrade;
+import io.windlass.server.systems.Engines;
+import io.windlass.server.systems.Features;
+import io.windlass.server.systems.LiveLocations;
+import io.windlass.server.systems.NodeMetrics;
+import io.windlass.server.systems.OutboundWiring;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +39,7 @@ import java.util.function.Consumer;
  * reverse order.
  */
 final class Node {
-    private final NodePlan plan;
+    private final NodeConfig config;
     private final FileDisk disk;
     private final Vertx vertx;
     private final NodeService service;
@@ -51,34 +64,34 @@ final class Node {
      * @param onDiskFailure receives the reason why the node must exit: its disk failed, a file is
      *     damaged, or its data belongs to another cluster
      */
-    Node(NodePlan plan, FileDisk disk, Features.Maker maker, Consumer<String> onDiskFailure) {
-        this.plan = plan;
+    Node(NodeConfig config, FileDisk disk, Features.Maker maker, Consumer<String> onDiskFailure) {
+        this.config = config;
         this.disk = disk;
         this.vertx =
                 Vertx.vertx(
                         new VertxOptions()
                                 .setPreferNativeTransport(true)
-                                .setEventLoopPoolSize(plan.loops().all()));
-        this.engines = new Engines(plan, vertx);
+                                .setEventLoopPoolSize(config.loops().all()));
+        this.engines = new Engines(config, vertx);
         this.service = new NodeService(vertx);
         this.peers =
-                plan.peers()
-                        .network(plan.groups().counts())
+                config.peers()
+                        .network(config.groups().counts())
                         .map(settings -> new PeerNetwork(vertx, settings, registry));
-        this.live = new LiveLocations(plan, vertx, engines, this::link, disk.root());
+        this.live = new LiveLocations(config, vertx, engines, this::link, disk.root());
         this.features = features(maker);
         this.machine =
                 NodeResources.real(
                         disk,
-                        plan.loops().isPinned() ? Pinning.on() : Pinning.off(),
+                        config.loops().isPinned() ? Pinning.on() : Pinning.off(),
                         this::link,
-                        HazelcastDirectory.start(plan.peers().directory(), registry),
+                        HazelcastDirectory.start(config.peers().directory(), registry),
                         engines::sinks);
         this.partitions =
                 new NodePartitions(
                         new GroupCounts(disk),
                         new Replicas(
-                                plan,
+                                config,
                                 vertx,
                                 machine,
                                 features,
@@ -91,7 +104,7 @@ final class Node {
                         vertx,
                         disk,
                         machine.entropy(),
-                        plan.peers().node(),
+                        config.peers().node(),
                         peers,
                         partitions::standings,
                         onDiskFailure);
@@ -103,21 +116,21 @@ final class Node {
                 });
         live.join(service, features);
         live.register(registry);
-        WayOut out = new WayOut(vertx, service, plan.http().isPrivate());
+        OutboundWiring out = new OutboundWiring(vertx, service, config.http().isPrivate());
         this.metrics = metrics(out);
         out.open(metrics.outside(), machine.clock());
         this.ports = ports();
     }
 
     private List<Feature<?>> features(Features.Maker maker) {
-        var payments = plan.payments().settings(() -> address);
+        var payments = config.payments().settings(() -> address);
         return engines.queue().behind(maker.with(engines.sets(), live.friends(), payments));
     }
 
     private NodePorts ports() {
-        Leaders leaders = Leaders.of(plan, partitions);
-        QueueNodes nodes = QueueNodes.of(plan, partitions, peers);
-        return new NodePorts(plan, vertx, features, service, leaders, nodes, registry, metrics);
+        Leaders leaders = Leaders.of(config, partitions);
+        QueueNodes nodes = QueueNodes.of(config, partitions, peers);
+        return new NodePorts(config, vertx, features, service, leaders, nodes, registry, metrics);
     }
 
     /**
@@ -126,27 +139,27 @@ final class Node {
      */
     Future<Integer> start() {
         Upgrade upgrade = new Upgrade(peers, service);
-        NodeInfo info = new NodeInfo(plan, service, partitions, data, upgrade, registry);
+        NodeInfo info = new NodeInfo(config, service, partitions, data, upgrade, registry);
         return measureLoops()
                 .compose(done -> data.begin())
                 .compose(done -> ports.deploy(info))
-                .onSuccess(port -> address = plan.http().address(port))
+                .onSuccess(port -> address = config.http().address(port))
                 .compose(
                         port ->
                                 startPeers()
                                         .compose(done -> partitions.deploy())
                                         .compose(done -> data.complete())
                                         .compose(done -> alignShared())
-                                        .compose(done -> upgrade.atStart(plan, partitions, vertx))
+                                        .compose(done -> upgrade.atStart(config, partitions, vertx))
                                         .onSuccess(done -> service.open())
                                         .compose(done -> partitions.deployOthers())
                                         .onSuccess(done -> metrics.start(port))
                                         .map(done -> port));
     }
 
-    private NodeMetrics metrics(WayOut out) {
+    private NodeMetrics metrics(OutboundWiring out) {
         return new NodeMetrics(
-                plan, vertx, registry, out.calls(features), disk.root(), this::link, partitions);
+                config, vertx, registry, out.calls(features), disk.root(), this::link, partitions);
     }
 
     private ReplicaLink link(int number) {
@@ -162,7 +175,7 @@ final class Node {
      * Must run first: Vert.x assigns loops round-robin, so each loop gets exactly one lag meter.
      */
     private Future<String> measureLoops() {
-        int loops = plan.loops().all();
+        int loops = config.loops().all();
         NodeMeters.registerProcess(registry, vertx, disk.root());
         NodeMeters.countRefusals(registry, service);
         return vertx.deployVerticle(

@@ -10,9 +10,14 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
+import io.windlass.server.config.NodeConfig;
+import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.console.Console;
 import io.windlass.server.console.LiveFigures;
 import io.windlass.server.manual.Manual;
+import io.windlass.server.partitions.DataGuard;
+import io.windlass.server.partitions.NodePartitions;
+import io.windlass.server.partitions.Upgrade;
 import io.windlass.server.replica.ReplicaStatus;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +36,7 @@ final class NodeInfo implements NodeStatus {
     private volatile int binaryPort;
 
     NodeInfo(
-            NodePlan plan,
+            NodeConfig config,
             NodeService service,
             NodePartitions partitions,
             DataGuard data,
@@ -39,11 +44,11 @@ final class NodeInfo implements NodeStatus {
             MeterRegistry registry) {
         this.partitions = partitions;
         this.data = data;
-        this.nodeId = plan.peers().node();
-        this.limits = plan.allLimits();
+        this.nodeId = config.peers().node();
+        this.limits = config.allLimits();
         this.service = service;
         this.upgrade = upgrade;
-        this.figures = new LiveFigures(registry, plan.money().partitions());
+        this.figures = new LiveFigures(registry, config.money().partitions());
     }
 
     /** Records the bound port of the binary protocol. */

@@ -9,6 +9,7 @@ import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerTls;
 import io.windlass.edge.listener.TlsFiles;
 import io.windlass.edge.node.routing.NodeService;
+import io.windlass.server.config.NodeConfig;
 import io.windlass.server.meters.CertificateMeters;
 import io.windlass.server.meters.LowSpace;
 import io.windlass.server.meters.ProcessMeters;
@@ -27,12 +28,12 @@ final class NodeMeters {
 
     private NodeMeters() {}
 
-    static void register(PrometheusMeterRegistry registry, NodePlan plan, NodeInfo info) {
+    static void register(PrometheusMeterRegistry registry, NodeConfig config, NodeInfo info) {
         ProcessMeters.registerBuild(registry, info.version());
         Gauge.builder("windlass_ready", () -> info.trouble().isEmpty() ? 1 : 0)
                 .description("1 while the node serves requests, as /health/ready tells")
                 .register(registry);
-        certificates(plan).forEach(file -> CertificateMeters.register(registry, file));
+        certificates(config).forEach(file -> CertificateMeters.register(registry, file));
     }
 
     static void countRefusals(MeterRegistry registry, NodeService service) {
@@ -62,10 +63,10 @@ final class NodeMeters {
                                 .onSuccess(news -> news.ifPresent(LOG::warn)));
     }
 
-    private static Stream<String> certificates(NodePlan plan) {
-        Optional<PeerTls> peers = plan.peers().tls();
+    private static Stream<String> certificates(NodeConfig config) {
+        Optional<PeerTls> peers = config.peers().tls();
         return Stream.of(
-                        plan.http().settings().tls().map(TlsFiles::certificate),
+                        config.http().settings().tls().map(TlsFiles::certificate),
                         peers.map(tls -> tls.own().certificate()),
                         peers.map(PeerTls::authority))
                 .flatMap(Optional::stream)

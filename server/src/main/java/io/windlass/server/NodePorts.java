@@ -19,11 +19,14 @@ import io.windlass.edge.resp.RespSettings;
 import io.windlass.edge.resp.RespVerticle;
 import io.windlass.edge.resp.SharedResp;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.server.config.NodeConfig;
+import io.windlass.server.partitions.QueueNodes;
+import io.windlass.server.systems.NodeMetrics;
 import java.util.List;
 
 /** The ports of a node: one for each protocol, each served by the same number of event loops. */
 final class NodePorts {
-    private final NodePlan plan;
+    private final NodeConfig config;
     private final List<Feature<?>> features;
     private final NodeService service;
     private final PrometheusMeterRegistry registry;
@@ -34,7 +37,7 @@ final class NodePorts {
     private final ReplyRoom replies = ReplyRoom.ofHeap();
 
     NodePorts(
-            NodePlan plan,
+            NodeConfig config,
             Vertx vertx,
             List<Feature<?>> features,
             NodeService service,
@@ -42,14 +45,14 @@ final class NodePorts {
             QueueNodes nodes,
             PrometheusMeterRegistry registry,
             NodeMetrics metrics) {
-        this.plan = plan;
-        this.servers = new PortServers(vertx, plan.loops().http());
+        this.config = config;
+        this.servers = new PortServers(vertx, config.loops().http());
         this.features = features;
         this.service = service;
         this.leaders = leaders;
         this.registry = registry;
         this.metrics = metrics;
-        this.queue = new QueuePort(plan.queue().wire(), features, service, servers, nodes);
+        this.queue = new QueuePort(config.queue().wire(), features, service, servers, nodes);
         InternalErrors.register(registry);
         SlowClients.register(registry);
         replies.register(registry);
@@ -57,16 +60,16 @@ final class NodePorts {
 
     /** Opens all ports; completes with the HTTP port number. */
     Future<Integer> deploy(NodeInfo info) {
-        NodeMeters.register(registry, plan, info);
-        HttpSettings http = plan.http().settings();
+        NodeMeters.register(registry, config, info);
+        HttpSettings http = config.http().settings();
         OpenConnections all = new OpenConnections();
         SharedHttp shared =
-                SharedHttp.of(registry, plan.http().callers(), http.sizes().bodies(), all);
+                SharedHttp.of(registry, config.http().callers(), http.sizes().bodies(), all);
         SharedHttp open = metrics.serve(shared, info.version());
         SharedBinary alone =
                 SharedBinary.of(registry, shared.callers(), all, shared.bodies(), replies);
-        SharedBinary sharedBinary = plan.peers().nodes().isEmpty() ? alone : alone.with(leaders);
-        BinarySettings binary = plan.binary().settings();
+        SharedBinary sharedBinary = config.peers().nodes().isEmpty() ? alone : alone.with(leaders);
+        BinarySettings binary = config.binary().settings();
         return servers.deploy(
                         "binary protocol",
                         () -> new BinaryVerticle(binary, features, service, sharedBinary),
@@ -85,10 +88,10 @@ final class NodePorts {
     }
 
     private Future<Integer> resp(SharedHttp http, OpenConnections all) {
-        if (plan.resp().isEmpty()) {
+        if (config.resp().isEmpty()) {
             return Future.succeededFuture();
         }
-        RespSettings settings = plan.resp().get();
+        RespSettings settings = config.resp().get();
         SharedResp shared = SharedResp.of(registry, http.callers(), all, http.bodies(), replies);
         return servers.deploy(
                 "Redis protocol",

@@ -15,10 +15,13 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.field.Field;
+import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.NodeConfig;
 import io.windlass.server.it.Client;
 import io.windlass.server.it.Got;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
+import io.windlass.server.systems.Features;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -70,7 +73,7 @@ class AuthorizationMatrixTest {
         FileDisk disk = FileDisk.open(directory);
         node =
                 new Node(
-                        NodePlan.of(settings, new GroupCounts(disk)),
+                        NodeConfig.of(settings, new GroupCounts(disk)),
                         disk,
                         Features::with,
                         cause -> {});

@@ -8,10 +8,13 @@ import io.windlass.base.client.BinaryClient;
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.record.rooms.RoomsFeature;
+import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.NodeConfig;
 import io.windlass.server.it.Client;
 import io.windlass.server.it.Got;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
+import io.windlass.server.systems.Features;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -49,7 +52,7 @@ class DescribedFeatureTest {
         FileDisk disk = FileDisk.open(directory);
         node =
                 new Node(
-                        NodePlan.of(settings, new GroupCounts(disk)),
+                        NodeConfig.of(settings, new GroupCounts(disk)),
                         disk,
                         (sets, friends, payments) ->
                                 Stream.<Feature<?>>concat(

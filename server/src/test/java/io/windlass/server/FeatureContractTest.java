@@ -8,6 +8,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.LentTables;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.server.systems.Features;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;

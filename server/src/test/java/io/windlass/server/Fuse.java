@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A feature with a bug that a test switches on: it throws when its partition asks for committed
  * state, which is behind every frame and at the end of recovery.
  */
-final class Fuse implements Feature<Object> {
+public final class Fuse implements Feature<Object> {
     private final String group;
     private final AtomicInteger failures = new AtomicInteger();
     private final List<WeakReference<Object>> states = new CopyOnWriteArrayList<>();
@@ -27,7 +27,7 @@ final class Fuse implements Feature<Object> {
     }
 
     /** Makes the next {@code times} calls throw. */
-    void blow(int times) {
+    public void blow(int times) {
         failures.set(times);
     }
 

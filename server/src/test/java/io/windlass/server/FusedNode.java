@@ -7,8 +7,13 @@ import io.windlass.base.client.FreePort;
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Limits;
+import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.GroupKind;
+import io.windlass.server.config.NodeConfig;
+import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.it.Client;
 import io.windlass.server.settings.SettingsReader;
+import io.windlass.server.systems.Features;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -18,26 +23,26 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** A node in the process of a test, with a fuse in each group and an HTTP port of its own. */
-final class FusedNode implements AutoCloseable {
+public final class FusedNode implements AutoCloseable {
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     final Fuse money = new Fuse(PartitionGroup.MONEY);
     final Fuse live = new Fuse(PartitionGroup.LIVE);
-    final Fuse metrics = new Fuse(GroupKind.METRICS.groupName());
+    public final Fuse metrics = new Fuse(GroupKind.METRICS.groupName());
     private final List<String> ends = new CopyOnWriteArrayList<>();
     private final Node node;
     private final Future<Integer> port;
 
     /** Begins to start one; {@code settings} are {@code key=value}. */
-    FusedNode(Path directory, String... settings) throws IOException {
+    public FusedNode(Path directory, String... settings) throws IOException {
         FileDisk disk = FileDisk.open(directory);
         List<String> arguments = new ArrayList<>();
         arguments.addAll(List.of("--set", "http.port=0", "--set", "binary.port=0"));
         for (String setting : settings) {
             arguments.addAll(List.of("--set", setting));
         }
-        NodePlan plan =
-                NodePlan.of(
+        NodeConfig plan =
+                NodeConfig.of(
                         new SettingsReader().arguments(arguments).settings(),
                         new GroupCounts(disk));
         node = new Node(impatient(plan), disk, (sets, friends, payments) -> features(), ends::add);
@@ -45,7 +50,7 @@ final class FusedNode implements AutoCloseable {
     }
 
     /** Begins to start three that keep the same data, each with a directory of its own. */
-    static List<FusedNode> three(Path directory) throws IOException {
+    public static List<FusedNode> three(Path directory) throws IOException {
         List<String> names = List.of("a", "b", "c");
         List<String> places = new ArrayList<>();
         for (String name : names) {
@@ -63,7 +68,7 @@ final class FusedNode implements AutoCloseable {
     }
 
     /** Speaks HTTP to it, once it is ready. */
-    Client client() {
+    public Client client() {
         return new Client(URI.create("http://127.0.0.1:" + port.await()));
     }
 
@@ -81,7 +86,7 @@ final class FusedNode implements AutoCloseable {
     }
 
     /** The same with a shorter wait budget of commands. */
-    private static NodePlan impatient(NodePlan plan) {
+    private static NodeConfig impatient(NodeConfig plan) {
         Limits usual = plan.limits();
         Limits limits =
                 new Limits(
@@ -91,7 +96,7 @@ final class FusedNode implements AutoCloseable {
                         usual.framesInFlight(),
                         WAIT_NANOS,
                         usual.state());
-        return new NodePlan(
+        return new NodeConfig(
                 plan.peers(),
                 plan.http(),
                 plan.binary(),

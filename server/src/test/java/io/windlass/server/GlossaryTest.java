@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.windlass.edge.http.openapi.OpenApi;
+import io.windlass.server.systems.Features;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,6 +15,7 @@ import io.windlass.kernel.rule.MessageType;
 import io.windlass.server.console.LiveFigures;
 import io.windlass.server.replica.PartitionMeters;
 import io.windlass.server.replica.ReplicaStatus;
+import io.windlass.server.systems.Features;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -11,12 +11,15 @@ import io.vertx.core.Future;
 import io.windlass.base.client.Await;
 import io.windlass.base.client.FreePort;
 import io.windlass.edge.disk.FileDisk;
+import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.NodeConfig;
 import io.windlass.server.it.Client;
 import io.windlass.server.it.Project;
 import io.windlass.server.meters.CertificateMeters;
 import io.windlass.server.meters.ProcessMeters;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
+import io.windlass.server.systems.Features;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -66,7 +69,7 @@ class MetricsTest {
                                     Setting.NODE_ID, name,
                                     Setting.PEERS_NODES, peers,
                                     Setting.LOG_SEGMENT_BYTES, "16777216"));
-            NodePlan plan = NodePlan.of(settings, new GroupCounts(disk));
+            NodeConfig plan = NodeConfig.of(settings, new GroupCounts(disk));
             Node node = new Node(plan, disk, Features::with, cause -> {});
             NODES.add(node);
             ports.add(node.start());

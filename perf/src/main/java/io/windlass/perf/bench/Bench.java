@@ -1,5 +1,6 @@
 package io.windlass.perf.bench;
 
+import io.windlass.perf.bench.load.BenchException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 

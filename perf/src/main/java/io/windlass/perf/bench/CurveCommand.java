@@ -1,6 +1,15 @@
 package io.windlass.perf.bench;
 
 import io.vertx.core.Vertx;
+import io.windlass.perf.bench.load.BinaryLoad;
+import io.windlass.perf.bench.load.Figures;
+import io.windlass.perf.bench.load.Funded;
+import io.windlass.perf.bench.load.Ids;
+import io.windlass.perf.bench.load.Meters;
+import io.windlass.perf.bench.load.RequestRate;
+import io.windlass.perf.bench.load.Subject;
+import io.windlass.perf.bench.load.Tally;
+import io.windlass.perf.bench.load.TargetOption;
 import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;

@@ -2,6 +2,16 @@ package io.windlass.perf.bench;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.vertx.core.Vertx;
+import io.windlass.perf.bench.load.BinaryLoad;
+import io.windlass.perf.bench.load.Figures;
+import io.windlass.perf.bench.load.Funded;
+import io.windlass.perf.bench.load.Generator;
+import io.windlass.perf.bench.load.Ids;
+import io.windlass.perf.bench.load.LocalCluster;
+import io.windlass.perf.bench.load.RequestRate;
+import io.windlass.perf.bench.load.Scratch;
+import io.windlass.perf.bench.load.Subject;
+import io.windlass.perf.bench.load.Waits;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,5 +1,9 @@
 package io.windlass.perf.bench;
 
+import io.windlass.perf.bench.load.Asker;
+import io.windlass.perf.bench.load.Figures;
+import io.windlass.perf.bench.load.LocalCluster;
+import io.windlass.perf.bench.load.Scratch;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;

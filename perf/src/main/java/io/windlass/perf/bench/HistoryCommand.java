@@ -2,6 +2,17 @@ package io.windlass.perf.bench;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.windlass.perf.bench.load.BenchException;
+import io.windlass.perf.bench.load.BinaryLoad;
+import io.windlass.perf.bench.load.Figures;
+import io.windlass.perf.bench.load.Funded;
+import io.windlass.perf.bench.load.Ids;
+import io.windlass.perf.bench.load.Load;
+import io.windlass.perf.bench.load.RequestRate;
+import io.windlass.perf.bench.load.Script;
+import io.windlass.perf.bench.load.Subject;
+import io.windlass.perf.bench.load.Tally;
+import io.windlass.perf.bench.load.TargetOption;
 import java.time.Instant;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;

@@ -1,6 +1,20 @@
 package io.windlass.perf.bench;
 
 import io.vertx.core.Vertx;
+import io.windlass.perf.bench.load.BenchAccounts;
+import io.windlass.perf.bench.load.Figures;
+import io.windlass.perf.bench.load.Funding;
+import io.windlass.perf.bench.load.JsonTransfers;
+import io.windlass.perf.bench.load.Load;
+import io.windlass.perf.bench.load.RequestRate;
+import io.windlass.perf.bench.load.Script;
+import io.windlass.perf.bench.load.SingleScript;
+import io.windlass.perf.bench.load.Skew;
+import io.windlass.perf.bench.load.Storm;
+import io.windlass.perf.bench.load.StormTally;
+import io.windlass.perf.bench.load.Subject;
+import io.windlass.perf.bench.load.Tally;
+import io.windlass.perf.bench.load.TargetOption;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;

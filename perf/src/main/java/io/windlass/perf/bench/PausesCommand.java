@@ -1,6 +1,18 @@
 package io.windlass.perf.bench;
 
 import io.vertx.core.Vertx;
+import io.windlass.perf.bench.load.BinaryLoad;
+import io.windlass.perf.bench.load.Figures;
+import io.windlass.perf.bench.load.Funded;
+import io.windlass.perf.bench.load.Generator;
+import io.windlass.perf.bench.load.Ids;
+import io.windlass.perf.bench.load.LagReader;
+import io.windlass.perf.bench.load.Pauses;
+import io.windlass.perf.bench.load.RequestRate;
+import io.windlass.perf.bench.load.SafepointLog;
+import io.windlass.perf.bench.load.Subject;
+import io.windlass.perf.bench.load.Tally;
+import io.windlass.perf.bench.load.Waits;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;

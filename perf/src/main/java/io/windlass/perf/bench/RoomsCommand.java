@@ -2,6 +2,16 @@ package io.windlass.perf.bench;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.windlass.perf.bench.load.Asker;
+import io.windlass.perf.bench.load.Figures;
+import io.windlass.perf.bench.load.Http;
+import io.windlass.perf.bench.load.Load;
+import io.windlass.perf.bench.load.LoadOptions;
+import io.windlass.perf.bench.load.Script;
+import io.windlass.perf.bench.load.Stretch;
+import io.windlass.perf.bench.load.Subject;
+import io.windlass.perf.bench.load.Tally;
+import io.windlass.perf.bench.load.TargetOption;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,5 +1,10 @@
 package io.windlass.perf.bench;
 
+import io.windlass.perf.bench.load.BenchException;
+import io.windlass.perf.bench.load.Figures;
+import io.windlass.perf.bench.load.SampleWrites;
+import io.windlass.perf.bench.load.Subject;
+import io.windlass.perf.bench.load.TargetOption;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -1,6 +1,13 @@
 package io.windlass.perf.bench;
 
 import io.vertx.core.Vertx;
+import io.windlass.perf.bench.load.Asker;
+import io.windlass.perf.bench.load.Figures;
+import io.windlass.perf.bench.load.LoadOptions;
+import io.windlass.perf.bench.load.ScoreLoad;
+import io.windlass.perf.bench.load.Stretch;
+import io.windlass.perf.bench.load.Subject;
+import io.windlass.perf.bench.load.TargetOption;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Callable;

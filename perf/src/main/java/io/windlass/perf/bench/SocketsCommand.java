@@ -1,5 +1,11 @@
 package io.windlass.perf.bench;
 
+import io.windlass.perf.bench.load.BenchException;
+import io.windlass.perf.bench.load.Figures;
+import io.windlass.perf.bench.load.OwnProcess;
+import io.windlass.perf.bench.load.Scratch;
+import io.windlass.perf.bench.load.Subject;
+import io.windlass.perf.bench.load.Walker;
 import java.io.IOException;
 import java.nio.channels.Selector;
 import java.nio.file.Path;

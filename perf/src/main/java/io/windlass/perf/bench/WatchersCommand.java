@@ -1,6 +1,17 @@
 package io.windlass.perf.bench;
 
 import io.vertx.core.Vertx;
+import io.windlass.perf.bench.load.BenchAccounts;
+import io.windlass.perf.bench.load.BenchException;
+import io.windlass.perf.bench.load.BinaryLoad;
+import io.windlass.perf.bench.load.Figures;
+import io.windlass.perf.bench.load.Funded;
+import io.windlass.perf.bench.load.Ids;
+import io.windlass.perf.bench.load.RequestRate;
+import io.windlass.perf.bench.load.Subject;
+import io.windlass.perf.bench.load.Tally;
+import io.windlass.perf.bench.load.TargetOption;
+import io.windlass.perf.bench.load.Watchers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.windlass.edge.json.JsonReader;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
-import io.windlass.server.Features;
+import io.windlass.server.systems.Features;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

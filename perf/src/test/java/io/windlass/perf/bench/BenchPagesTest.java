@@ -3,7 +3,7 @@ package io.windlass.perf.bench;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.perf.PageCommands;
+import io.windlass.server.manual.PageCommands;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

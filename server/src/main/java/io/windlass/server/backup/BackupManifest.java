@@ -3,7 +3,7 @@ package io.windlass.server.backup;
 import io.windlass.base.wire.Hashes;
 import io.windlass.edge.disk.FileSum;
 import io.windlass.edge.disk.NewDirectory.Written;
-import io.windlass.server.Restore;
+import io.windlass.server.partitions.Restore;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;

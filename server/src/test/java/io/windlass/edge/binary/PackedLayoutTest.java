@@ -22,7 +22,7 @@ import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.server.Features;
+import io.windlass.server.systems.Features;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.server.Features;
+import io.windlass.server.systems.Features;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

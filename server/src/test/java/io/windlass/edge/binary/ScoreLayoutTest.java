@@ -11,7 +11,7 @@ import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.protocol.PackedKind;
-import io.windlass.server.Features;
+import io.windlass.server.systems.Features;
 import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

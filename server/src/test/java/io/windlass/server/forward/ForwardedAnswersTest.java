@@ -27,7 +27,7 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Position;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.rule.Command;
-import io.windlass.server.Features;
+import io.windlass.server.systems.Features;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.RawClient;
-import io.windlass.server.Features;
 import io.windlass.server.it.Launch;
 import io.windlass.server.it.RunningServer;
+import io.windlass.server.systems.Features;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.SocketException;

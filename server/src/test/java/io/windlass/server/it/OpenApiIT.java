@@ -15,7 +15,7 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
-import io.windlass.server.Features;
+import io.windlass.server.systems.Features;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;

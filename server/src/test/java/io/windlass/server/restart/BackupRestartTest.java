@@ -14,7 +14,7 @@ import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.raft.ReplicaGroup;
 import io.windlass.kernel.simulation.MemoryTarget;
 import io.windlass.kernel.simulation.SimulatedDisk;
-import io.windlass.server.Restore;
+import io.windlass.server.partitions.Restore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;

@@ -20,7 +20,7 @@ import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.raft.RaftConsensus;
 import io.windlass.kernel.raft.RaftSettings;
 import io.windlass.kernel.rule.Command;
-import io.windlass.server.Features;
+import io.windlass.server.systems.Features;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.simulation.SimulatedDisk;
-import io.windlass.server.Features;
+import io.windlass.server.systems.Features;
 import java.util.List;
 
 /**

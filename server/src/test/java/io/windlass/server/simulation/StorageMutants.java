@@ -13,7 +13,7 @@ import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.kernel.simulation.SimulatedDisk.Content;
 import io.windlass.kernel.snapshot.ForgedManifest;
 import io.windlass.kernel.table.RowType;
-import io.windlass.server.Features;
+import io.windlass.server.systems.Features;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

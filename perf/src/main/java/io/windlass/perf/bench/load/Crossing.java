@@ -1,0 +1,32 @@
+package io.windlass.perf.bench.load;
+
+/**
+ * The cross-partition transfers of a load.
+ *
+ * @param share their fraction of all transfers, 0 to 1
+ * @param strategy {@code saga} or {@code tcc}
+ */
+public record Crossing(double share, String strategy) {
+    public static final String SAGA = "saga";
+    static final Crossing NONE = new Crossing(0, SAGA);
+    private static final String TCC = "tcc";
+
+    public Crossing {
+        if (!(share >= 0 && share <= 1)) {
+            throw new BenchException("--cross is " + share + ", it has to be 0 to 1");
+        }
+        if (!strategy.equals(SAGA) && !strategy.equals(TCC)) {
+            throw new BenchException("--strategy is " + strategy + ", it has to be saga or tcc");
+        }
+    }
+
+    /** The effective share on a node with this number of partitions. */
+    double shareOf(int partitions) {
+        if (share > 0 && partitions < 2) {
+            throw new BenchException(
+                    "--cross needs several partitions: start the --target with"
+                            + " --set groups.money.partitions=4");
+        }
+        return share;
+    }
+}

@@ -1,0 +1,60 @@
+package io.windlass.perf.bench.load;
+
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.UUID;
+
+/** Generates transaction ids (UUIDs, RFC 9562) without allocating an object for each. */
+public final class Ids {
+    private static final long VERSION_MASK = 0xF000;
+    private static final long RANDOM_VERSION = 0x4000;
+    private static final long TIME_VERSION = 0x7000;
+    private static final int TIME_SHIFT = 16;
+    private static final long LOW_TIME_MASK = 0xFFFF;
+
+    private final SplittableRandom random = new SplittableRandom();
+    private final boolean isTime;
+    private long high;
+    private long low;
+
+    private Ids(boolean isTime) {
+        this.isTime = isTime;
+    }
+
+    /**
+     * The kind of ids that {@code --ids} names: {@code random} is version 4, {@code time} version
+     * 7.
+     */
+    public static Ids of(String kind) {
+        return switch (kind.toLowerCase(Locale.ROOT)) {
+            case "random" -> new Ids(false);
+            case "time" -> new Ids(true);
+            default -> throw new BenchException("--ids is " + kind + "; see --help");
+        };
+    }
+
+    public static Ids random() {
+        return new Ids(false);
+    }
+
+    /** Generates the next id. */
+    void next() {
+        long drawn = random.nextLong();
+        long version = isTime ? TIME_VERSION : RANDOM_VERSION;
+        long time = isTime ? System.currentTimeMillis() << TIME_SHIFT : drawn & ~LOW_TIME_MASK;
+        high = time | (drawn & LOW_TIME_MASK & ~VERSION_MASK) | version;
+        low = (random.nextLong() >>> 2) | Long.MIN_VALUE;
+    }
+
+    long high() {
+        return high;
+    }
+
+    long low() {
+        return low;
+    }
+
+    UUID uuid() {
+        return new UUID(high, low);
+    }
+}

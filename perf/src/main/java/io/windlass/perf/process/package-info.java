@@ -1,2 +1,0 @@
-/** Runs a server in a child process, for the benchmarks and the demo. */
-package io.windlass.perf.process;

@@ -1,2 +1,0 @@
-/** Reads tables in text (CSV) as programs and people save them, one row after the other. */
-package io.windlass.perf.rows;

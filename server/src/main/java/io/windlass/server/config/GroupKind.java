@@ -1,0 +1,75 @@
+package io.windlass.server.config;
+
+import io.windlass.server.settings.Setting;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The kinds of partition group, by the needs of their features. Add new kinds here, and never reuse
+ * partition numbers.
+ */
+public enum GroupKind {
+    /** Data that is kept forever. Every node has this group from its first start. */
+    MONEY(1, Optional.of(Setting.GROUPS_MONEY_PARTITIONS), 1),
+
+    /** Frequently changing data that has little value after a month. */
+    LIVE(1_001, Optional.of(Setting.GROUPS_LIVE_PARTITIONS), 4),
+
+    /** Queued messages; each topic sets its retention. */
+    QUEUE(2_001, Optional.of(Setting.GROUPS_QUEUE_PARTITIONS), 8),
+
+    /** Metrics. */
+    METRICS(3_001, Optional.empty(), 8);
+
+    /**
+     * The highest number of partitions in a group; numbers of the next group begin after this
+     * range.
+     */
+    static final int PARTITIONS_MAX = 1_000;
+
+    private final int first;
+    private final Optional<Setting> partitions;
+    private final int memoryShare;
+
+    /**
+     * @param first the number of its lowest partition
+     * @param partitions says how many it has; one without it
+     * @param memoryShare which part it gets of the memory that the tables of money have, beside it
+     */
+    GroupKind(int first, Optional<Setting> partitions, int memoryShare) {
+        this.first = first;
+        this.partitions = partitions;
+        this.memoryShare = memoryShare;
+    }
+
+    /** The group with the name that features use, if this version knows it. */
+    static Optional<GroupKind> named(String name) {
+        return Arrays.stream(values()).filter(kind -> kind.groupName().equals(name)).findFirst();
+    }
+
+    /** The group that the partition with a number belongs to. */
+    public static GroupKind having(int partition) {
+        return Arrays.stream(values())
+                .filter(kind -> kind.first <= partition && partition < kind.first + PARTITIONS_MAX)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The name used by features, settings and files. */
+    public String groupName() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    int first() {
+        return first;
+    }
+
+    Optional<Setting> partitions() {
+        return partitions;
+    }
+
+    int memoryShare() {
+        return memoryShare;
+    }
+}

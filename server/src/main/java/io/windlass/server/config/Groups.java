@@ -1,0 +1,86 @@
+package io.windlass.server.config;
+
+import io.windlass.server.settings.Setting;
+import io.windlass.server.settings.Settings;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The groups that a node has or may create later.
+ *
+ * @param all the groups, ordered by number, money first
+ * @param retention how long their old events are kept
+ */
+public record Groups(List<PartitionGroup> all, LogRetention retention) {
+    private static final Logger LOG = LoggerFactory.getLogger(Groups.class);
+
+    /** Uses the stored partition counts, and the settings for groups that do not exist yet. */
+    static Groups of(Settings settings, GroupCounts counts) throws IOException {
+        List<PartitionGroup> all = new ArrayList<>();
+
+        for (GroupKind kind : GroupKind.values()) {
+            all.add(group(kind, settings, counts));
+        }
+        return new Groups(List.copyOf(all), LogRetention.of(settings, counts.isInherited()));
+    }
+
+    private static PartitionGroup group(GroupKind kind, Settings settings, GroupCounts counts)
+            throws IOException {
+        if (kind.partitions().isEmpty()) {
+            return counts.group(kind, 1);
+        }
+        Setting setting = kind.partitions().get();
+        int wanted = settings.number(setting, 1, GroupKind.PARTITIONS_MAX);
+        PartitionGroup group = counts.group(kind, wanted);
+        if (group.partitions() != wanted) {
+            LOG.warn(
+                    "{}={} is ignored: the data directory has {} partitions, and their number"
+                            + " cannot be changed. Set {}={}",
+                    setting.key(),
+                    wanted,
+                    group.partitions(),
+                    setting.key(),
+                    group.partitions());
+        }
+        return group;
+    }
+
+    /** The group of money, which every node has. */
+    PartitionGroup money() {
+        return of(GroupKind.MONEY);
+    }
+
+    /** The groups that are founded when they are first needed. */
+    public List<PartitionGroup> others() {
+        return all.stream().filter(group -> group.kind() != GroupKind.MONEY).toList();
+    }
+
+    public PartitionGroup of(GroupKind kind) {
+        return all.stream().filter(group -> group.kind() == kind).findFirst().orElseThrow();
+    }
+
+    /** The group with the name that features use. */
+    public Optional<PartitionGroup> named(String name) {
+        return GroupKind.named(name).map(this::of);
+    }
+
+    /** The group that has the partition with a number. */
+    public Optional<PartitionGroup> having(int partition) {
+        return all.stream().filter(group -> group.numbers().contains(partition)).findFirst();
+    }
+
+    /** The partition counts, which must match on all nodes so that ids are routed alike. */
+    public String counts() {
+        return all.stream()
+                .filter(group -> group.kind().partitions().isPresent())
+                // Older versions do not name the queue, and must still be able to join.
+                .filter(group -> group.kind() != GroupKind.QUEUE || group.partitions() > 1)
+                .map(group -> Integer.toString(group.partitions()))
+                .collect(Collectors.joining(" and "));
+    }
+}

@@ -1,0 +1,61 @@
+package io.windlass.server.config;
+
+import io.vertx.core.Vertx;
+import io.windlass.edge.external.kafka.KafkaSettings;
+import io.windlass.kernel.effect.Outside;
+import io.windlass.metrics.ingest.KafkaSamples;
+import io.windlass.metrics.ingest.QueueSamples;
+import io.windlass.metrics.remote.RemoteWriteTarget;
+import io.windlass.metrics.tsdb.SampleTopic;
+import io.windlass.server.settings.Setting;
+import io.windlass.server.settings.Settings;
+import io.windlass.server.settings.SettingsException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The settings of metrics.
+ *
+ * @param series the series limit per tenant
+ * @param forward another store that gets all samples
+ * @param queueTopic a topic of the node that samples are read from
+ * @param kafkaTopic a Kafka topic that samples are read from
+ */
+public record MetricsConfig(
+        int series,
+        Optional<RemoteWriteTarget> forward,
+        Optional<String> queueTopic,
+        Optional<KafkaSettings> kafkaTopic) {
+    private static final int SERIES_MAX = 10_000_000;
+    private static final Pattern URL = Pattern.compile("https?://[^/\\s]+/\\S*");
+
+    static MetricsConfig of(Settings settings) {
+        String url = settings.text(Setting.METRICS_FORWARD_URL);
+        if (!url.isEmpty() && !URL.matcher(url).matches()) {
+            throw new SettingsException(
+                    "metrics.forward.url is "
+                            + url
+                            + ": it needs http or https and a path, like"
+                            + " http://prometheus:9090/api/v1/write");
+        }
+        String token = settings.text(Setting.METRICS_FORWARD_TOKEN);
+        return new MetricsConfig(
+                settings.number(Setting.METRICS_SERIES, 1, SERIES_MAX),
+                url.isEmpty() ? Optional.empty() : Optional.of(new RemoteWriteTarget(url, token)),
+                Optional.of(settings.text(Setting.METRICS_QUEUE_TOPIC))
+                        .filter(name -> !name.isEmpty()),
+                EnginesConfig.topic(settings, Setting.METRICS_KAFKA_TOPIC));
+    }
+
+    /** The topics that the node {@code node} reads. */
+    public List<SampleTopic> topics(Vertx vertx, Outside outside, String node) {
+        List<SampleTopic> topics = new ArrayList<>();
+        queueTopic
+                .map(name -> new QueueSamples(outside, vertx.getOrCreateContext(), name, node))
+                .ifPresent(topics::add);
+        kafkaTopic.map(KafkaSamples::new).ifPresent(topics::add);
+        return topics;
+    }
+}

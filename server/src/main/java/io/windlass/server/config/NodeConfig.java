@@ -1,0 +1,157 @@
+package io.windlass.server.config;
+
+import io.windlass.edge.external.kafka.KafkaSettings;
+import io.windlass.edge.external.redis.RedisSettings;
+import io.windlass.edge.http.HttpSettings;
+import io.windlass.edge.kafkawire.WireSettings;
+import io.windlass.edge.listener.Address;
+import io.windlass.edge.node.hosting.PartitionSettings;
+import io.windlass.edge.resp.RespSettings;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.log.LogSettings;
+import io.windlass.kernel.partition.Limits;
+import io.windlass.kernel.raft.RaftSettings;
+import io.windlass.metrics.alerting.NotifierSettings;
+import io.windlass.server.settings.Setting;
+import io.windlass.server.settings.Settings;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The settings of one node.
+ *
+ * @param peers the other nodes, and the name of this one
+ * @param http where HTTP listens and for whom, with its limits
+ * @param binary where the binary port listens, with its limits
+ * @param resp where the Redis protocol listens, if it does
+ * @param queue the port and the backend of the message queue
+ * @param kafka where events go, if they do
+ * @param ledger where those of the wallet go, if they do
+ * @param redis where scores are mirrored, if they are
+ * @param loops its event loops
+ * @param groups its groups of partitions
+ * @param segmentBytes the size of a log segment
+ * @param limits the bounds of each partition
+ * @param friends the times that live positions follow
+ * @param metrics where samples go, and how many there may be
+ * @param payments where buyers pay
+ * @param ways of alerts to people
+ */
+public record NodeConfig(
+        PeerConfig peers,
+        HttpConfig http,
+        BinaryConfig binary,
+        Optional<RespSettings> resp,
+        QueueConfig queue,
+        Optional<KafkaSettings> kafka,
+        Optional<KafkaSettings> ledger,
+        Optional<RedisSettings> redis,
+        EventLoops loops,
+        Groups groups,
+        int segmentBytes,
+        Limits limits,
+        FriendsConfig friends,
+        MetricsConfig metrics,
+        PaymentConfig payments,
+        NotifierSettings ways) {
+    private static final int SEGMENT_BYTES_MIN = 1 << 20;
+    private static final int INBOX_COMMANDS_MAX = 1 << 20;
+    private static final int SNAPSHOT_INTERVAL = 10_000;
+    private static final int IDS_SEALED_MAX = 1 << 26;
+
+    public static NodeConfig of(Settings settings, GroupCounts counts) throws IOException {
+        Groups groups = Groups.of(settings, counts);
+        int partitions = groups.money().partitions();
+        HttpConfig http = HttpConfig.of(settings);
+        int loops = settings.number(Setting.HTTP_LOOPS, 0, 64);
+        int segment =
+                settings.number(Setting.LOG_SEGMENT_BYTES, SEGMENT_BYTES_MIN, Integer.MAX_VALUE);
+        Limits usual = Limits.DEFAULT;
+        Limits limits =
+                new Limits(
+                        settings.number(Setting.INBOX_COMMANDS, 1, INBOX_COMMANDS_MAX),
+                        usual.frameEvents(),
+                        PartitionFiles.frameBytesMax(segment) / 2,
+                        usual.framesInFlight(),
+                        usual.waitNanos(),
+                        state(settings, partitions));
+        return new NodeConfig(
+                PeerConfig.of(settings),
+                http,
+                BinaryConfig.of(settings, http.settings()),
+                resp(settings, http.settings()),
+                QueueConfig.of(settings, queue(settings, http.settings())),
+                EnginesConfig.kafka(settings),
+                EnginesConfig.ledger(settings),
+                EnginesConfig.redis(settings),
+                EventLoops.of(loops, partitions, Runtime.getRuntime().availableProcessors()),
+                groups,
+                segment,
+                limits,
+                FriendsConfig.of(settings),
+                MetricsConfig.of(settings),
+                PaymentConfig.of(settings),
+                NotifierConfig.of(settings));
+    }
+
+    private static Optional<RespSettings> resp(Settings settings, HttpSettings http) {
+        return address(settings, Setting.RESP_PORT, http)
+                .map(one -> new RespSettings(one, http.tls(), http.sizes().bounds()));
+    }
+
+    private static Optional<WireSettings> queue(Settings settings, HttpSettings http) {
+        return address(settings, Setting.QUEUE_PORT, http)
+                .map(one -> new WireSettings(one, http.tls(), http.sizes().bounds()));
+    }
+
+    /** The address of a port that is off unless it is set. */
+    private static Optional<Address> address(Settings settings, Setting port, HttpSettings http) {
+        int number = settings.number(port, 0, 65_535);
+        return number == 0
+                ? Optional.empty()
+                : Optional.of(new Address(http.address().host(), number));
+    }
+
+    private static Limits.State state(Settings settings, int partitions) {
+        long memory = settings.count(Setting.MEMORY_TABLES);
+        long tables = memory > 0 ? memory : Runtime.getRuntime().maxMemory() / 2;
+        return new Limits.State(
+                settings.count(Setting.SNAPSHOT_BYTES),
+                settings.count(Setting.SNAPSHOT_EVENTS),
+                tables / partitions,
+                new Limits.Ids(
+                        settings.count(Setting.IDS_HOT),
+                        settings.number(Setting.IDS_SEALED, 1, IDS_SEALED_MAX)));
+    }
+
+    /** All bounds of the node. */
+    public NodeLimits allLimits() {
+        int eventBytes = PartitionFiles.log(1, segmentBytes).eventBytesMax();
+        return new NodeLimits(http, binary, limits, money().partitions(), eventBytes);
+    }
+
+    /** The group that every node has. */
+    public PartitionGroup money() {
+        return groups.money();
+    }
+
+    /** One partition of a group. */
+    public PartitionSettings partition(
+            PartitionGroup group, int number, List<Feature<?>> features) {
+        LogSettings log = PartitionFiles.log(number, segmentBytes);
+        RaftSettings raft = new RaftSettings(peers.node(), peers.names(), log, SNAPSHOT_INTERVAL);
+        long tables = limits.state().tableBytes() * money().partitions();
+        Limits own =
+                group.limits(limits, tables)
+                        .keeping(keptNanos(group.kind()))
+                        .caring(groups.retention().care(group.kind()));
+        return new PartitionSettings(group.name(), features, raft, own);
+    }
+
+    /** An empty Redis is filled from the log, so it needs all scores. */
+    private long keptNanos(GroupKind kind) {
+        boolean needsAll = kind == GroupKind.LIVE && redis.isPresent();
+        return needsAll ? Limits.State.FOR_EVER : groups.retention().keptNanos(kind);
+    }
+}

@@ -1,0 +1,28 @@
+package io.windlass.server.config;
+
+import io.windlass.kernel.log.LogSettings;
+
+/** The directory of a partition's log, and the size of its frames. */
+public final class PartitionFiles {
+    private static final int FRAME_BYTES_MAX = 2 << 20;
+    private static final int FRAMES_PER_SEGMENT_MIN = 4;
+    private static final int UNSYNCED_FRAMES = 4;
+
+    private PartitionFiles() {}
+
+    /** The log settings of a partition with segments of {@code segmentBytes}. */
+    static LogSettings log(int partition, int segmentBytes) {
+        int frame = frameBytesMax(segmentBytes);
+        return new LogSettings(
+                "partitions/" + partition, partition, segmentBytes, frame, frame * UNSYNCED_FRAMES);
+    }
+
+    /** The log settings for reading a partition with any segment size. */
+    public static LogSettings log(int partition) {
+        return log(partition, Integer.MAX_VALUE);
+    }
+
+    static int frameBytesMax(int segmentBytes) {
+        return Math.min(FRAME_BYTES_MAX, segmentBytes / FRAMES_PER_SEGMENT_MIN);
+    }
+}

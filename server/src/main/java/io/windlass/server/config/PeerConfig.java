@@ -1,0 +1,161 @@
+package io.windlass.server.config;
+
+import io.windlass.edge.cluster.PeerBounds;
+import io.windlass.edge.cluster.PeerSettings;
+import io.windlass.edge.cluster.PeerTls;
+import io.windlass.edge.external.hazelcast.DirectorySettings;
+import io.windlass.edge.listener.Address;
+import io.windlass.edge.listener.TlsFiles;
+import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.metrics.remote.ClusterPeers;
+import io.windlass.server.settings.Setting;
+import io.windlass.server.settings.Settings;
+import io.windlass.server.settings.SettingsException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The settings of a cluster's nodes.
+ *
+ * @param node this node's name
+ * @param cluster the name of the cluster
+ * @param nodes the peer addresses of all nodes, including this one; empty on a standalone node
+ * @param tls the mutual TLS settings; if empty, every client of the port is trusted
+ * @param directoryPort the port of the leader directory; 0 disables it
+ */
+public record PeerConfig(
+        String node,
+        String cluster,
+        Map<String, Address> nodes,
+        Optional<PeerTls> tls,
+        int directoryPort) {
+    /** With more replicas every write waits for more disks, and a majority is not safer. */
+    private static final int NODES_MAX = 7;
+
+    private static final int PORT_MAX = 65_535;
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+    private static final Pattern HOST = Pattern.compile("\\[[0-9a-fA-F:.]+]|[^:\\[\\]]+");
+    private static final Pattern NODE =
+            Pattern.compile("(" + NAME + ")=(" + HOST + "):([0-9]{1,5})");
+
+    static PeerConfig of(Settings settings) {
+        String node = settings.text(Setting.NODE_ID);
+        if (!NAME.matcher(node).matches()) {
+            throw new SettingsException(
+                    "node.id is " + node + ", it has to be letters, digits, '.', '_' and '-'");
+        }
+        Map<String, Address> nodes = new LinkedHashMap<>();
+        for (String line : settings.list(Setting.PEERS_NODES)) {
+            add(line, nodes);
+        }
+        if (nodes.size() > NODES_MAX) {
+            throw new SettingsException("peers.nodes has more than " + NODES_MAX + " nodes");
+        }
+        if (!nodes.isEmpty() && !nodes.containsKey(node)) {
+            throw new SettingsException(
+                    "peers.nodes does not have this node: its node.id is " + node);
+        }
+        return new PeerConfig(
+                node,
+                settings.text(Setting.PEERS_NAME),
+                nodes,
+                tls(settings),
+                settings.number(Setting.DIRECTORY_PORT, 0, PORT_MAX));
+    }
+
+    /** The names of all nodes, this one among them. */
+    public List<String> names() {
+        return nodes.isEmpty() ? List.of(node) : List.copyOf(nodes.keySet());
+    }
+
+    /**
+     * The other nodes, as metrics see them.
+     *
+     * @param leader the node that leads the metrics, as far as is known
+     */
+    public ClusterPeers neighbours(
+            IntFunction<ReplicaLink> links, Supplier<Optional<String>> leader) {
+        List<String> others = names().stream().filter(name -> !name.equals(node)).toList();
+        return new ClusterPeers(node, others, links, leader);
+    }
+
+    /**
+     * The peer network settings; empty on a standalone node.
+     *
+     * @param partitions the partition counts. They become part of the cluster name, so that nodes
+     *     that would route ids differently refuse each other
+     */
+    public Optional<PeerSettings> network(String partitions) {
+        String common = cluster + " (partitions: " + partitions + ")";
+        return nodes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PeerSettings(common, node, nodes, tls, PeerBounds.USUAL));
+    }
+
+    /** The members of the directory of leaders; empty if this node has none. */
+    public Optional<DirectorySettings> directory() {
+        Map<String, Address> members = alike(directoryPort);
+        return members.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new DirectorySettings(cluster, node, members));
+    }
+
+    /**
+     * Derives each node's address for the protocol that this node serves on {@code port}, assuming
+     * the same offset from the peer port on every node. Empty on a standalone node, or if {@code
+     * port} is 0.
+     */
+    public Map<String, Address> alike(int port) {
+        Map<String, Address> places = new LinkedHashMap<>();
+        if (!nodes.isEmpty() && port != 0) {
+            int distance = port - nodes.get(node).port();
+            nodes.forEach(
+                    (name, at) -> {
+                        int there = at.port() + distance;
+                        if (there > 0 && there <= PORT_MAX) {
+                            places.put(name, new Address(at.host(), there));
+                        }
+                    });
+        }
+        return places;
+    }
+
+    private static Optional<PeerTls> tls(Settings settings) {
+        String certificate = settings.text(Setting.PEERS_TLS_CERTIFICATE);
+        String key = settings.text(Setting.PEERS_TLS_KEY);
+        String authority = settings.text(Setting.PEERS_TLS_AUTHORITY);
+        List<String> given =
+                Stream.of(certificate, key, authority).filter(path -> !path.isEmpty()).toList();
+        if (given.size() % 3 != 0) {
+            throw new SettingsException(
+                    "peers.tls.certificate, peers.tls.key and peers.tls.authority go together");
+        }
+        return given.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PeerTls(new TlsFiles(certificate, key), authority));
+    }
+
+    private static void add(String line, Map<String, Address> nodes) {
+        Matcher parts = NODE.matcher(line);
+        int port = parts.matches() ? Integer.parseInt(parts.group(3)) : 0;
+        if (port == 0 || port > PORT_MAX) {
+            throw new SettingsException(
+                    "peers.nodes has " + line + ", which is not name=host:port");
+        }
+        String host = parts.group(2).replaceAll("[\\[\\]]", "");
+        Address address = new Address(host, port);
+        if (nodes.containsValue(address)) {
+            throw new SettingsException("peers.nodes has " + host + ":" + port + " twice");
+        }
+        if (nodes.put(parts.group(1), address) != null) {
+            throw new SettingsException("peers.nodes has " + parts.group(1) + " twice");
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.windlass.server.imports;
+
+import io.windlass.server.imports.payments.DecimalMark;
+import io.windlass.server.imports.rows.Row;
+import io.windlass.server.imports.rows.UnclearFileException;
+import java.math.BigDecimal;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An amount as written in a file, such as {@code -$1,250.00}, {@code (12.50)} or {@code 3,00- EUR}.
+ *
+ * @param line its line in the file
+ * @param digits the digits with their separators, without a sign
+ * @param commodity a code or a currency sign; empty if there is none
+ */
+record WrittenAmount(long line, String digits, boolean isNegative, String commodity) {
+    private static final String COMMODITY = "(\"[^\"]+\"|[\\p{L}\\p{Sc}]*)";
+    private static final Pattern FORM =
+            Pattern.compile(
+                    "([-+(]?) *"
+                            + COMMODITY
+                            + " *([-+(]?) *([.,]?[0-9](?:[0-9.,' \u2019]*[0-9])?) *([-+)]?) *"
+                            + COMMODITY
+                            + "\\)?");
+    private static final Map<String, String> SIGNS =
+            Map.of("$", "USD", "€", "EUR", "£", "GBP", "¥", "JPY", "₹", "INR");
+
+    static WrittenAmount of(long line, String text) throws UnclearFileException {
+        String usual =
+                Normalizer.normalize(text, Normalizer.Form.NFKC).replaceAll("[\u2212\u2013]", "-");
+        Matcher parts = FORM.matcher(usual.strip());
+        if (!parts.matches()) {
+            throw new UnclearFileException(line, "\"" + text + "\" is no amount");
+        }
+        String after = parts.group(6).toUpperCase(Locale.ROOT);
+        boolean isSide = after.equals("DR") || after.equals("CR");
+        String signs = parts.group(1) + parts.group(3) + parts.group(5);
+        return new WrittenAmount(
+                line,
+                parts.group(4).replaceFirst("^(?=[.,])", "0"),
+                signs.contains("-") || signs.contains("(") || after.equals("DR"),
+                (parts.group(2) + (isSide ? "" : after)).replace("\"", ""));
+    }
+
+    /** Passes the digits to {@code mark}, which infers the file's decimal mark. */
+    void teach(DecimalMark mark, String currency) {
+        mark.learn(new Row(line, List.of(), true), digits, currency);
+    }
+
+    BigDecimal value(char decimalMark) throws UnclearFileException {
+        try {
+            BigDecimal value = new BigDecimal(DecimalMark.plain(digits, decimalMark));
+            return isNegative ? value.negate() : value;
+        } catch (NumberFormatException e) {
+            throw new UnclearFileException(line, "\"" + digits + "\" is no amount");
+        }
+    }
+
+    /** The currency code; {@code usual} applies if the amount has none, or an ambiguous symbol. */
+    String currency(Optional<String> usual) throws UnclearFileException {
+        boolean isOpen = List.of("", "$", "¥").contains(commodity);
+        String name = isOpen ? usual.orElse(commodity) : commodity;
+        if (name.isEmpty()) {
+            throw new UnclearFileException(
+                    line, "the amount has no currency; use --currency EUR, for example");
+        }
+        return SIGNS.getOrDefault(
+                name, Normalizer.normalize(name, Normalizer.Form.NFKC).toUpperCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,25 @@
+package io.windlass.server.imports.payments;
+
+import java.nio.charset.Charset;
+import java.util.Optional;
+
+/**
+ * Options for a file whose encoding or decimal mark is not clear.
+ *
+ * @param encoding the character encoding
+ * @param decimal the decimal mark of its amounts: a point or a comma
+ */
+public record Hints(Optional<Charset> encoding, Optional<Character> decimal) {
+    /** No hints: everything is detected from the file. */
+    public static final Hints NONE = new Hints(Optional.empty(), Optional.empty());
+
+    /** A copy with this encoding. */
+    public Hints withEncoding(Charset name) {
+        return new Hints(Optional.of(name), decimal);
+    }
+
+    /** A copy with this decimal mark. */
+    public Hints withDecimal(char mark) {
+        return new Hints(encoding, Optional.of(mark));
+    }
+}

@@ -1,0 +1,217 @@
+package io.windlass.server.imports.places;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.windlass.server.imports.rows.CsvRowReader;
+import io.windlass.server.imports.rows.FileEncoding;
+import io.windlass.server.imports.rows.Row;
+import io.windlass.server.imports.rows.UnclearFileException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Detects the format of a file and reads its businesses. */
+final class BusinessFile {
+    private static final String SEPARATORS = ",;\t|";
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+    private static final List<BusinessField> NEEDED =
+            List.of(BusinessField.NAME, BusinessField.LATITUDE, BusinessField.LONGITUDE);
+    private static final int LINES_ABOVE = 30;
+
+    private final Path path;
+    private final Charset charset;
+    private final Consumer<Item> items;
+
+    private BusinessFile(Path path, Charset charset, Consumer<Item> items) {
+        this.path = path;
+        this.charset = charset;
+        this.items = items;
+    }
+
+    /**
+     * Reads a whole file; an unreadable entry also yields an item.
+     *
+     * @param encoding the character encoding; detected if empty
+     * @throws UnclearFileException if no business can be read at all
+     */
+    static void read(Path path, Optional<Charset> encoding, Consumer<Item> items)
+            throws IOException {
+        Charset charset = encoding.isPresent() ? encoding.get() : FileEncoding.of(path);
+        new BusinessFile(path, charset, items).read();
+    }
+
+    private void read() throws IOException {
+        String first;
+        try (BufferedReader lines = FileEncoding.reader(path, charset)) {
+            first =
+                    lines.lines()
+                            .map(BusinessFile::clean)
+                            .filter(one -> !one.isEmpty())
+                            .findFirst()
+                            .orElseThrow(() -> new UnclearFileException("the file is empty"));
+        }
+        if (!first.startsWith("{") && !first.startsWith("[")) {
+            readRows();
+        } else if (object(first).filter(one -> !one.containsKey("features")).isPresent()) {
+            readLines();
+        } else {
+            readWhole();
+        }
+    }
+
+    private void readRows() throws IOException {
+        Heading heading = heading();
+        try (CsvRowReader rows = new CsvRowReader(path, charset, heading.separator)) {
+            List<String> names = List.of();
+            for (Optional<Row> row = rows.next(); row.isPresent(); row = rows.next()) {
+                if (row.get().number() == heading.line) {
+                    names = row.get().cells();
+                } else if (row.get().number() > heading.line) {
+                    items.accept(item(names, row.get()));
+                }
+            }
+        }
+    }
+
+    /** The first line that names the columns: a title and notes may stand above it. */
+    private Heading heading() throws IOException {
+        List<Heading> lines = new ArrayList<>();
+        try (BufferedReader text = FileEncoding.reader(path, charset)) {
+            String line = text.readLine();
+            while (line != null && lines.size() < LINES_ABOVE) {
+                lines.add(Heading.of(lines.size() + 1, clean(line)));
+                line = text.readLine();
+            }
+        }
+        Heading best =
+                lines.stream()
+                        .min(Comparator.comparingInt(one -> one.missing.size()))
+                        .orElseThrow();
+        if (!best.missing.isEmpty()) {
+            throw new UnclearFileException(
+                    best.line,
+                    "no column "
+                            + best.missing.get(0).word()
+                            + "; name the columns name,latitude,longitude and, if you have"
+                            + " them, business_id,category,address,hours,time_zone");
+        }
+        return best;
+    }
+
+    /**
+     * A line that may name the columns.
+     *
+     * @param missing the columns that a business needs and the line does not name
+     */
+    private record Heading(long line, char separator, List<BusinessField> missing) {
+        static Heading of(long line, String text) {
+            char separator = separatorOf(text);
+            Set<BusinessField> named =
+                    Arrays.stream(text.split(Pattern.quote(Character.toString(separator)), -1))
+                            .flatMap(name -> BusinessField.named(name).stream())
+                            .collect(Collectors.toSet());
+            return new Heading(
+                    line,
+                    separator,
+                    NEEDED.stream().filter(member -> !named.contains(member)).toList());
+        }
+    }
+
+    private static Item item(List<String> heading, Row row) {
+        String where = "line " + row.number();
+        if (!row.isWhole()) {
+            return Item.unreadable(where, "the quotes do not match");
+        }
+        JsonObject properties = new JsonObject();
+        for (int i = 0; i < heading.size(); i++) {
+            if (!row.cell(i).isEmpty()) {
+                properties.put(heading.get(i), row.cell(i));
+            }
+        }
+        return Item.read(where, BusinessMapper.of(properties));
+    }
+
+    private void readLines() throws IOException {
+        try (BufferedReader lines = FileEncoding.reader(path, charset)) {
+            long number = 0;
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                number++;
+                String text = clean(line);
+                if (!text.isEmpty()) {
+                    String where = "line " + number;
+                    items.accept(
+                            object(text)
+                                    .map(one -> BusinessMapper.item(where, one))
+                                    .orElseGet(() -> Item.unreadable(where, "no JSON object")));
+                }
+            }
+        }
+    }
+
+    /**
+     * Reads the file as one JSON value: a GeoJSON FeatureCollection, an array or a single object.
+     */
+    private void readWhole() throws IOException {
+        String text;
+        try (BufferedReader lines = FileEncoding.reader(path, charset)) {
+            text = clean(lines.lines().collect(Collectors.joining("\n")));
+        }
+        List<Object> all = new ArrayList<>();
+        try {
+            if (text.startsWith("[")) {
+                new JsonArray(text).forEach(all::add);
+            } else {
+                JsonObject one = new JsonObject(text);
+                one.getJsonArray("features", JsonArray.of(one)).forEach(all::add);
+            }
+        } catch (DecodeException | ClassCastException e) {
+            throw new UnclearFileException("the file is no JSON: " + e.getMessage());
+        }
+        for (int i = 0; i < all.size(); i++) {
+            String where = "feature " + (i + 1);
+            items.accept(
+                    all.get(i) instanceof JsonObject one
+                            ? BusinessMapper.item(where, one)
+                            : Item.unreadable(where, "no JSON object"));
+        }
+    }
+
+    private static char separatorOf(String heading) {
+        char best = SEPARATORS.charAt(0);
+        for (int i = 0; i < SEPARATORS.length(); i++) {
+            char one = SEPARATORS.charAt(i);
+            if (count(heading, one) > count(heading, best)) {
+                best = one;
+            }
+        }
+        return best;
+    }
+
+    private static long count(String text, char sign) {
+        return text.chars().filter(one -> one == sign).count();
+    }
+
+    private static Optional<JsonObject> object(String text) {
+        try {
+            return Optional.of(new JsonObject(text));
+        } catch (DecodeException notJson) {
+            return Optional.empty();
+        }
+    }
+
+    /** Some programs put a byte order mark, or the record separator of RFC 8142, before a text. */
+    private static String clean(String text) {
+        return text.replace(BYTE_ORDER_MARK, "").replace("\u001e", "").strip();
+    }
+}

@@ -1,0 +1,64 @@
+package io.windlass.server.imports.places;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Adds the businesses of a file to a node. */
+public final class BusinessImport {
+    private static final int BATCH = 1_000;
+    private static final int TROUBLES_MAX = 20;
+
+    private final List<Item> waiting = new ArrayList<>();
+    private long taken;
+    private long refused;
+
+    /** Imports a file and prints the counts; true if no business was refused. */
+    public boolean run(Path file, Optional<Charset> encoding, URI node, String key)
+            throws IOException {
+        BusinessUpload delivery = new BusinessUpload(node, key);
+        BusinessFile.read(file, encoding, item -> take(item, delivery));
+        deliver(delivery);
+        System.out.println(taken + " businesses taken, " + refused + " refused");
+        return refused == 0;
+    }
+
+    private void take(Item item, BusinessUpload delivery) {
+        if (!item.isRead()) {
+            refuse(item.where(), item.trouble());
+            return;
+        }
+        waiting.add(item);
+        if (waiting.size() == BATCH) {
+            deliver(delivery);
+        }
+    }
+
+    private void deliver(BusinessUpload delivery) {
+        if (waiting.isEmpty()) {
+            return;
+        }
+        List<String> troubles = delivery.send(waiting.stream().map(Item::business).toList());
+        for (int i = 0; i < waiting.size(); i++) {
+            if (troubles.get(i).isEmpty()) {
+                taken++;
+            } else {
+                refuse(waiting.get(i).where(), troubles.get(i));
+            }
+        }
+        waiting.clear();
+    }
+
+    private void refuse(String where, String trouble) {
+        refused++;
+        if (refused <= TROUBLES_MAX) {
+            System.err.println(where + ": " + trouble);
+        } else if (refused == TROUBLES_MAX + 1) {
+            System.err.println("further troubles are only counted");
+        }
+    }
+}

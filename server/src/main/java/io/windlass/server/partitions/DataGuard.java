@@ -1,0 +1,177 @@
+package io.windlass.server.partitions;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.windlass.edge.cluster.PeerNetwork;
+import io.windlass.edge.disk.FileDisk;
+import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.ports.Entropy;
+import io.windlass.server.replica.ReplicaStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the data of different clusters apart. Announces this node's cluster id to its peers, stops
+ * the node on a conflict, and opens a restored node only once a majority has its data.
+ */
+public final class DataGuard {
+    private static final Logger LOG = LoggerFactory.getLogger(DataGuard.class);
+
+    /** Long enough for two conflicting nodes to learn each other's id before one of them stops. */
+    private static final long LOOK_MILLIS = 1_000;
+
+    /**
+     * The number of checks without progress before a warning. An election takes a second, and only
+     * a very large snapshot takes this long to load.
+     */
+    private static final int PATIENT_LOOKS = 30;
+
+    private final Vertx vertx;
+    private final FileDisk disk;
+    private final Entropy entropy;
+    private final String node;
+    private final Optional<PeerNetwork> peers;
+    private final Supplier<List<ReplicaStatus>> standings;
+    private final Consumer<String> onMistake;
+    private volatile String own = "";
+    private volatile boolean isRestoring;
+    private volatile boolean isComplete;
+    private List<ReplicaStatus> lastStandings = List.of();
+    private int idleLooks;
+
+    /**
+     * @param node the name of this node
+     * @param standings supplies the status of each local partition
+     * @param onMistake receives the reason why this node must stop, and the remedy
+     */
+    public DataGuard(
+            Vertx vertx,
+            FileDisk disk,
+            Entropy entropy,
+            String node,
+            Optional<PeerNetwork> peers,
+            Supplier<List<ReplicaStatus>> standings,
+            Consumer<String> onMistake) {
+        this.vertx = vertx;
+        this.disk = disk;
+        this.entropy = entropy;
+        this.node = node;
+        this.peers = peers;
+        this.standings = standings;
+        this.onMistake = onMistake;
+    }
+
+    /** Call before starting the partitions and the peer connections. */
+    public Future<Void> begin() {
+        return vertx.executeBlocking(
+                        () -> {
+                            Restore.begin(disk, entropy, node);
+                            isRestoring = Restore.isUnderWay(disk);
+                            return Restore.cluster(disk);
+                        })
+                .onSuccess(
+                        id -> {
+                            tell(id);
+                            vertx.setPeriodic(LOOK_MILLIS, timer -> look());
+                        })
+                .mapEmpty();
+    }
+
+    /**
+     * Call once all partitions have started; completes when the node may accept requests. A
+     * restored node waits for a majority, or acknowledged writes would be on only one disk.
+     */
+    public Future<Void> complete() {
+        return vertx.executeBlocking(() -> Restore.cluster(disk))
+                .compose(
+                        id -> {
+                            tell(id);
+                            isComplete = true;
+                            return isRestoring ? awaitMost() : Future.succeededFuture();
+                        });
+    }
+
+    /** The reason why a node waits before it opens. */
+    public String waitsFor() {
+        return isRestoring
+                ? "the node is restored from a backup: it opens when most nodes have joined it,"
+                        + " each started with an empty data.dir"
+                : "the node is starting";
+    }
+
+    /** Writes its members of {@code GET /v1/info}. */
+    public void write(DocumentWriter out) {
+        peers.ifPresent(
+                network -> {
+                    out.text("cluster_id", own);
+                    long ahead = network.clocks().ahead(node);
+                    out.number("clock_ahead_millis", TimeUnit.NANOSECONDS.toMillis(ahead));
+                });
+    }
+
+    private void tell(String id) {
+        own = id;
+        peers.ifPresent(network -> network.hasData(id));
+    }
+
+    private void look() {
+        owners().mistake().ifPresent(onMistake);
+        List<ReplicaStatus> now = standings.get();
+        boolean isIdle = !isComplete && now.equals(lastStandings);
+        idleLooks = isIdle ? idleLooks + 1 : 0;
+        lastStandings = now;
+        if (idleLooks == PATIENT_LOOKS) {
+            LOG.warn(
+                    "the start of this node makes no progress. More than half of the nodes have to"
+                            + " run with their data, and at the first start all of them; not"
+                            + " reached: {}. If the disks of most nodes are lost, back up one that"
+                            + " is left and restore it",
+                    unreached());
+        }
+    }
+
+    private List<String> unreached() {
+        return peers.stream()
+                .flatMap(
+                        network ->
+                                network.data().keySet().stream()
+                                        .filter(name -> !network.isReachable(name)))
+                .toList();
+    }
+
+    private DataOwners owners() {
+        return new DataOwners(own, isRestoring, peers.map(PeerNetwork::data).orElse(Map.of()));
+    }
+
+    private Future<Void> awaitMost() {
+        if (!owners().areMostHere()) {
+            LOG.info("{}", waitsFor());
+        }
+        Promise<Void> here = Promise.promise();
+        vertx.setPeriodic(
+                1,
+                LOOK_MILLIS / 10,
+                timer -> {
+                    if (owners().areMostHere()) {
+                        vertx.cancelTimer(timer);
+                        here.complete();
+                    }
+                });
+        return here.future()
+                .compose(
+                        done ->
+                                vertx.executeBlocking(
+                                        () -> {
+                                            Restore.done(disk);
+                                            isRestoring = false;
+                                            return null;
+                                        }));
+    }
+}

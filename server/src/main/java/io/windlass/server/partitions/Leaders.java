@@ -1,0 +1,52 @@
+package io.windlass.server.partitions;
+
+import io.windlass.edge.binary.LeaderMap;
+import io.windlass.edge.binary.Moved;
+import io.windlass.edge.listener.Address;
+import io.windlass.kernel.endpoint.Slots;
+import io.windlass.server.config.NodeConfig;
+import io.windlass.server.config.PartitionGroup;
+import io.windlass.server.replica.ReplicaStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tells clients of the binary protocol which nodes lead.
+ *
+ * @param partitions this node's partitions
+ * @param money the group that decides transfers
+ * @param nodes each node's binary protocol address
+ */
+public record Leaders(NodePartitions partitions, PartitionGroup money, Map<String, Address> nodes)
+        implements LeaderMap {
+    /** The leaders of a node with this config. */
+    public static Leaders of(NodeConfig config, NodePartitions partitions) {
+        int port = config.binary().settings().address().port();
+        return new Leaders(partitions, config.money(), config.peers().alike(port));
+    }
+
+    /** The epoch is the sum of all terms; terms only rise, so it orders the maps. */
+    @Override
+    public Optional<Moved> now() {
+        List<ReplicaStatus> standings = partitions.standings(money);
+        if (standings.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Moved.Place> places = new ArrayList<>();
+        long epoch = 0;
+        for (int i = 0; i < standings.size(); i++) {
+            ReplicaStatus standing = standings.get(i);
+            Optional<Address> leader = standing.leader().map(nodes::get);
+            if (leader.isEmpty()) {
+                return Optional.empty();
+            }
+            int first = Slots.first(i, standings.size());
+            int last = Slots.first(i + 1, standings.size()) - 1;
+            places.add(new Moved.Place(first, last, leader.get().port(), leader.get().host()));
+            epoch += standing.term();
+        }
+        return Optional.of(new Moved(epoch, places));
+    }
+}

@@ -1,0 +1,73 @@
+package io.windlass.server.partitions;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Vertx;
+import io.windlass.edge.node.hosting.NodeResources;
+import io.windlass.edge.node.hosting.Stalls;
+import io.windlass.edge.node.routing.NodeService;
+import io.windlass.kernel.export.ExportFeature;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.server.config.NodeConfig;
+import io.windlass.server.config.PartitionGroup;
+import io.windlass.server.config.PeerConfig;
+import io.windlass.server.replica.HostedPartition;
+import io.windlass.server.replica.PartitionMeters;
+import io.windlass.server.replica.PartitionWatch;
+import io.windlass.server.replica.PreferredLeader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Makes this node's replicas of the partitions of a group.
+ *
+ * @param config the parsed settings
+ * @param vertx runs them
+ * @param machine the resources that they share
+ * @param features all features of the node
+ * @param service notified of changes to shared tables
+ * @param registry receives their meters
+ * @param isReachable whether another node is connected
+ * @param onDiskFailure called when a disk failure has stopped a replica; the node must exit
+ */
+public record Replicas(
+        NodeConfig config,
+        Vertx vertx,
+        NodeResources machine,
+        List<Feature<?>> features,
+        NodeService service,
+        MeterRegistry registry,
+        Predicate<String> isReachable,
+        Consumer<String> onDiskFailure) {
+    /** Replicas that have not been deployed, lowest partition first. */
+    List<HostedPartition> of(PartitionGroup group) {
+        List<Feature<?>> all = features(features, group.name());
+        return group.numbers().stream().map(number -> of(group, number, all)).toList();
+    }
+
+    /** Picks the features that live in a group out of all features of a node. */
+    public static List<Feature<?>> features(List<Feature<?>> features, String group) {
+        List<Feature<?>> own = features.stream().filter(one -> one.group().equals(group)).toList();
+        List<Feature<?>> all = new ArrayList<>(own);
+        all.add(FormatFeature.ONLY);
+        if (own.stream().anyMatch(one -> one.toldFrom() > 0)) {
+            all.add(ExportFeature.ONLY);
+        }
+        return all;
+    }
+
+    private HostedPartition of(PartitionGroup group, int number, List<Feature<?>> own) {
+        PeerConfig peers = config.peers();
+        PartitionMeters meters = new PartitionMeters(registry, number, own);
+        meters.watchSpace(config.partition(group, number, own).limits().state().tableBytes());
+        return new HostedPartition(
+                vertx,
+                machine,
+                config.partition(group, number, own),
+                new Stalls(registry, number),
+                new PartitionWatch(peers.node(), number, service, meters, onDiskFailure),
+                new PreferredLeader(number, peers.node(), peers.names(), isReachable));
+    }
+}

@@ -1,0 +1,106 @@
+package io.windlass.server.systems;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.windlass.edge.external.kafka.KafkaTrails;
+import io.windlass.edge.locations.TrailPeers;
+import io.windlass.edge.locations.TrailStore;
+import io.windlass.edge.node.hosting.SystemClock;
+import io.windlass.edge.node.routing.NodeService;
+import io.windlass.edge.node.signals.LiveMeters;
+import io.windlass.edge.node.signals.SignalRoutes;
+import io.windlass.features.friends.FriendsFeature;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.kernel.spi.locations.Trails;
+import io.windlass.server.config.NodeConfig;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/** The parts of live locations outside the partitions: signal routing and history files. */
+public final class LiveLocations {
+    private final NodeConfig config;
+    private final Vertx vertx;
+    private final Engines engines;
+    private final IntFunction<ReplicaLink> links;
+    private final Optional<TrailStore> trails;
+    private final Optional<KafkaTrails> topic;
+
+    /**
+     * Creates these parts before the node starts.
+     *
+     * @param engines the external engines
+     * @param links the links to the other nodes, by link number
+     * @param root the data directory
+     */
+    public LiveLocations(
+            NodeConfig config,
+            Vertx vertx,
+            Engines engines,
+            IntFunction<ReplicaLink> links,
+            Path root) {
+        this.config = config;
+        this.vertx = vertx;
+        this.engines = engines;
+        this.links = links;
+        int days = config.friends().historyDays();
+        String node = config.peers().node();
+        List<String> others =
+                config.peers().names().stream().filter(name -> !name.equals(node)).toList();
+        this.trails =
+                days == 0
+                        ? Optional.empty()
+                        : Optional.of(
+                                new TrailStore(
+                                        vertx,
+                                        new SystemClock(),
+                                        new TrailPeers(links.apply(TrailStore.LINK), others),
+                                        root.resolve(TrailStore.DIRECTORY),
+                                        days));
+        this.topic =
+                config.kafka()
+                        .filter(kafka -> !config.friends().topic().isEmpty())
+                        .map(kafka -> kafka.withTopic(config.friends().topic()))
+                        .map(settings -> new KafkaTrails(vertx, settings, files()));
+    }
+
+    private Trails files() {
+        return trails.<Trails>map(store -> store).orElse(Trails.NONE);
+    }
+
+    /** Registers the meters in {@code registry}. */
+    public void register(MeterRegistry registry) {
+        LiveMeters.register(registry);
+        trails.ifPresent(store -> store.meters().register(registry));
+    }
+
+    /** Creates the friends feature on top of these parts. */
+    public FriendsFeature friends() {
+        return new FriendsFeature(
+                config.friends().rules(),
+                topic.<Trails>map(sent -> sent).orElseGet(this::files),
+                engines.positions(vertx, config.friends().hasRedis()));
+    }
+
+    /** Starts routing signals between clients and partitions. */
+    public void join(NodeService service, List<Feature<?>> features) {
+        SignalRoutes.Network network =
+                new SignalRoutes.Network(
+                        config.peers().node(),
+                        new SecureRandom().nextInt(),
+                        links.apply(SignalRoutes.LINK),
+                        new SystemClock());
+        service.desks().join(vertx, network, features);
+    }
+
+    /** Flushes the queued locations and closes the files. */
+    public Future<Void> stop() {
+        Future<Void> sent = topic.map(KafkaTrails::close).orElse(Future.succeededFuture());
+        Future<Void> written = trails.map(TrailStore::close).orElse(Future.succeededFuture());
+        return Future.join(sent, written).mapEmpty();
+    }
+}

@@ -1,0 +1,29 @@
+package io.windlass.server.systems;
+
+import io.vertx.core.Vertx;
+import io.windlass.edge.node.outbound.EffectRuns;
+import io.windlass.edge.node.outbound.HttpCalls;
+import io.windlass.edge.node.outbound.NodeCalls;
+import io.windlass.edge.node.outbound.OutsideCalls;
+import io.windlass.edge.node.routing.NodeService;
+import io.windlass.kernel.effect.Outside;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.ports.Clock;
+import java.util.List;
+
+/**
+ * Wires up the outbound calls of a node's partitions.
+ *
+ * @param isPrivate whether the node listens on loopback only, which lets it call private addresses
+ */
+public record OutboundWiring(Vertx vertx, NodeService service, boolean isPrivate) {
+    /** Calls to other programs and to the systems of the node. */
+    public Outside calls(List<Feature<?>> features) {
+        return new OutsideCalls(new HttpCalls(vertx, isPrivate), new NodeCalls(features, service));
+    }
+
+    /** Starts executing the partitions' outbound calls. */
+    public void open(Outside outside, Clock clock) {
+        EffectRuns.begin(vertx, service.desks()::partitions, outside, clock);
+    }
+}

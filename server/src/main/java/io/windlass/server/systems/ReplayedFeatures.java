@@ -1,0 +1,27 @@
+package io.windlass.server.systems;
+
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.GroupKind;
+import io.windlass.server.partitions.Replicas;
+import java.io.IOException;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Lists the features of each partition in a data directory, for tools that read the logs. */
+public final class ReplayedFeatures {
+    private ReplayedFeatures() {}
+
+    /** Returns the features by partition number; partitions of one group have equal lists. */
+    public static SortedMap<Integer, List<Feature<?>>> of(ReadableDisk disk) throws IOException {
+        List<Feature<?>> all = Features.all();
+        SortedMap<Integer, List<Feature<?>>> partitions = new TreeMap<>();
+        for (int number : GroupCounts.partitions(disk)) {
+            GroupKind kind = GroupKind.having(number);
+            partitions.put(number, Replicas.features(all, kind.groupName()));
+        }
+        return partitions;
+    }
+}

@@ -1,0 +1,44 @@
+package io.windlass.server.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.kernel.partition.Limits;
+import io.windlass.kernel.simulation.SimulatedDisk;
+import io.windlass.server.settings.Setting;
+import io.windlass.server.settings.Settings;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** The defaults remove and move nothing in data that an earlier version began. */
+class LogRetentionTest {
+    private final SimulatedDisk disk = new SimulatedDisk(new Random(1)::nextLong);
+    private final GroupCounts counts = new GroupCounts(disk);
+
+    @Test
+    void newDataKeepsLiveEventsForThirtyDays() throws IOException {
+        counts.found(new PartitionGroup(GroupKind.MONEY, 1));
+
+        assertEquals(Duration.ofDays(30).toNanos(), retention(Map.of()).liveNanos());
+        assertEquals(Duration.ofDays(7).toNanos(), retention(Map.of()).archiveNanos());
+    }
+
+    @Test
+    void inheritedDataStaysUntilASettingSaysOtherwise() throws IOException {
+        disk.replace("groups", "money=1\n".getBytes(StandardCharsets.UTF_8));
+        counts.found(new PartitionGroup(GroupKind.LIVE, 1));
+
+        assertEquals(Limits.State.FOR_EVER, retention(Map.of()).liveNanos());
+        assertEquals(Limits.State.FOR_EVER, retention(Map.of()).archiveNanos());
+        assertEquals(
+                Duration.ofDays(3).toNanos(),
+                retention(Map.of(Setting.GROUPS_LIVE_DAYS, "3")).liveNanos());
+    }
+
+    private LogRetention retention(Map<Setting, String> set) throws IOException {
+        return Groups.of(new Settings(set), counts).retention();
+    }
+}

@@ -1,0 +1,81 @@
+package io.windlass.server.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.edge.listener.Address;
+import io.windlass.server.settings.Setting;
+import io.windlass.server.settings.Settings;
+import io.windlass.server.settings.SettingsException;
+import io.windlass.server.settings.SettingsReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PeerConfigTest {
+    private static final String THREE = "a=10.0.0.1:7100,b=db-2.example:7100,c=[::1]:7101";
+
+    @Test
+    void withoutPeersANodeIsAlone() {
+        PeerConfig config = PeerConfig.of(new Settings(Map.of()));
+        assertTrue(config.network("1").isEmpty());
+        assertEquals(List.of("1"), config.names());
+    }
+
+    @Test
+    void everyNodeIsFoundByItsName() {
+        PeerConfig config = config("b", THREE);
+        assertEquals(List.of("a", "b", "c"), config.names());
+        assertEquals(new Address("db-2.example", 7_100), config.nodes().get("b"));
+        assertEquals(new Address("::1", 7_101), config.nodes().get("c"));
+    }
+
+    @Test
+    void aYamlListIsTaken(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("windlass.yaml");
+        Files.writeString(file, "peers:\n  nodes:\n    - 1=10.0.0.1:7100\n    - 2=10.0.0.2:7100\n");
+        PeerConfig config = PeerConfig.of(new SettingsReader().file(file).settings());
+        assertEquals(List.of("1", "2"), config.names());
+    }
+
+    @Test
+    void theDirectoryHasAPortOnEachNodeOnlyIfThisOneHasOne() {
+        assertTrue(config("a", THREE).directory().isEmpty());
+        Map<Setting, String> values =
+                Map.of(
+                        Setting.NODE_ID, "a",
+                        Setting.PEERS_NODES, THREE,
+                        Setting.DIRECTORY_PORT, "7200");
+        assertEquals(
+                new Address("::1", 7_201),
+                PeerConfig.of(new Settings(values)).directory().orElseThrow().members().get("c"));
+    }
+
+    @Test
+    void whatCannotBeIsRefusedWithAWord() {
+        refused("d", THREE, "node.id is d");
+        refused("a/b", "", "node.id is a/b");
+        refused("a", "a=10.0.0.1", "10.0.0.1");
+        refused("a", "a=10.0.0.1:0", "a=10.0.0.1:0");
+        refused("a", "a=10.0.0.1:70000", "70000");
+        refused("a", "a=::1:7100", "::1");
+        refused("a", "a=x:1,a=y:1", "a twice");
+        refused("a", "a=x:1,b=x:1", "x:1 twice");
+        refused("a", "a=x:1,b=x:2,c=x:3,d=x:4,e=x:5,f=x:6,g=x:7,h=x:8", "more than 7");
+    }
+
+    private static void refused(String node, String nodes, String word) {
+        String message =
+                assertThrows(SettingsException.class, () -> config(node, nodes)).getMessage();
+        assertTrue(message.contains(word), message);
+    }
+
+    private static PeerConfig config(String node, String nodes) {
+        return PeerConfig.of(
+                new Settings(Map.of(Setting.NODE_ID, node, Setting.PEERS_NODES, nodes)));
+    }
+}
