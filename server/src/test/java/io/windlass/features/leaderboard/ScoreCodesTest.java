@@ -2,6 +2,8 @@ package io.windlass.features.leaderboard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.features.leaderboard.api.LeaderboardPacked;
+import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.page.PageCodes;
 import java.io.IOException;
 import java.util.List;

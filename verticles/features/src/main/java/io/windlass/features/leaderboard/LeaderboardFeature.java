@@ -1,5 +1,18 @@
 package io.windlass.features.leaderboard;
 
+import io.windlass.features.leaderboard.api.LeaderboardEndpoints;
+import io.windlass.features.leaderboard.api.LeaderboardGlossary;
+import io.windlass.features.leaderboard.api.LeaderboardPacked;
+import io.windlass.features.leaderboard.api.RankEndpoints;
+import io.windlass.features.leaderboard.api.RevocationEndpoints;
+import io.windlass.features.leaderboard.core.LeaderboardCommand;
+import io.windlass.features.leaderboard.core.LeaderboardEvent;
+import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.features.leaderboard.core.LeaderboardRejection;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.SpreadNames;
+import io.windlass.features.leaderboard.resp.SortedSetCommands;
+import io.windlass.features.leaderboard.spread.FinalStandings;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;

@@ -3,7 +3,17 @@ package io.windlass.features.leaderboard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.features.leaderboard.LeaderboardView.Entry;
+import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.OpenLeaderboard;
+import io.windlass.features.leaderboard.core.Operator;
+import io.windlass.features.leaderboard.core.Player;
+import io.windlass.features.leaderboard.core.Points;
+import io.windlass.features.leaderboard.core.RankedBy;
+import io.windlass.features.leaderboard.core.ReportScore;
+import io.windlass.features.leaderboard.core.ScoreReport;
+import io.windlass.features.leaderboard.core.Tie;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Seeds;

@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;

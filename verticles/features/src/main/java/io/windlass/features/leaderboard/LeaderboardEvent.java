@@ -1,7 +1,0 @@
-package io.windlass.features.leaderboard;
-
-import io.windlass.kernel.rule.Event;
-
-/** The events of leaderboards. Numbers 0x0281 to 0x02FF, never reused. */
-sealed interface LeaderboardEvent extends Event<Leaderboards>
-        permits LeaderboardOpened, ScoreEvent, MembersRemoved, SeasonClosed, ScoresRevoked {}

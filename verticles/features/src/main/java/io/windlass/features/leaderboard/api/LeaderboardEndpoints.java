@@ -1,0 +1,173 @@
+package io.windlass.features.leaderboard.api;
+
+import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.core.Leaderboard.Rules;
+import io.windlass.features.leaderboard.core.LeaderboardCommand;
+import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.features.leaderboard.core.LeaderboardRejection;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.OpenLeaderboard;
+import io.windlass.features.leaderboard.core.Operator;
+import io.windlass.features.leaderboard.core.Player;
+import io.windlass.features.leaderboard.core.RankedBy;
+import io.windlass.features.leaderboard.core.ReportEvent;
+import io.windlass.features.leaderboard.core.ReportScore;
+import io.windlass.features.leaderboard.core.ScoreReport;
+import io.windlass.features.leaderboard.core.SpreadNames;
+import io.windlass.features.leaderboard.core.Tie;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.rule.CommandId;
+import java.util.List;
+import java.util.Optional;
+
+/** The endpoints that change leaderboards; {@link RankEndpoints} read them. */
+public final class LeaderboardEndpoints {
+    static final String PATH = "/v1/leaderboards/{id}";
+
+    /** The fields of a score, in the order of validation. */
+    private static final List<Field<?>> SCORE_FIELDS =
+            List.of(
+                    LeaderboardFields.ID,
+                    LeaderboardFields.USER,
+                    LeaderboardFields.SCORE,
+                    LeaderboardFields.DELTA,
+                    LeaderboardFields.SUBSCORE,
+                    LeaderboardFields.EVENT_ID);
+
+    private static final Verb.Submit<Leaderboards> REPORT =
+            new Verb.Submit<>(LeaderboardResults.SCORED, LeaderboardEndpoints::readReport);
+
+    private static final Endpoint<Leaderboards> SCORE =
+            new Endpoint<>(
+                    202,
+                    Endpoint.Method.POST,
+                    PATH + "/scores",
+                    Endpoint.Scope.SCORE,
+                    "Reports a user's score or a change to it",
+                    SCORE_FIELDS,
+                    Optional.of(LeaderboardFields.EVENT_ID),
+                    REPORT);
+
+    public static final List<Endpoint<Leaderboards>> ALL =
+            List.of(
+                    new Endpoint<>(
+                            201,
+                            Endpoint.Method.POST,
+                            "/v1/leaderboards",
+                            Endpoint.Scope.OPERATE,
+                            "Opens a leaderboard",
+                            List.of(
+                                    LeaderboardFields.NEW_ID,
+                                    LeaderboardFields.OPERATOR,
+                                    LeaderboardFields.TIE,
+                                    LeaderboardFields.RESET,
+                                    LeaderboardFields.PARTITION,
+                                    LeaderboardFields.BACKEND),
+                            Optional.empty(),
+                            new Verb.Prepare<>(
+                                    LeaderboardResults.LEADERBOARD,
+                                    LeaderboardResults.DONE_OR_CREATED,
+                                    LeaderboardEndpoints::readOpening)),
+                    SCORE,
+                    new Endpoint<>(
+                            203,
+                            Endpoint.Method.POST,
+                            PATH + "/scores/batch",
+                            Endpoint.Scope.SCORE,
+                            "Reports a batch of scores, each with its own outcome",
+                            List.of(LeaderboardFields.ID),
+                            Optional.empty(),
+                            new Verb.Batch<>("scores", SCORE, REPORT)));
+
+    private LeaderboardEndpoints() {}
+
+    /** Before opening a spread leaderboard, checks that no single-partition one has its id. */
+    private static Read<Verb.Preparation<Leaderboards>> readOpening(Request request) {
+        int tenant = request.tenant();
+        String id = request.get(LeaderboardFields.NEW_ID);
+        boolean isSpread = request.find(LeaderboardFields.PARTITION).orElse(false);
+        boolean isOutside = request.find(LeaderboardFields.BACKEND).orElse(false);
+        if (isSpread && isOutside) {
+            return Read.bad(
+                    FieldType.INVALID_FIELD,
+                    LeaderboardFields.BACKEND.name(),
+                    "backend redis needs partition single");
+        }
+        RankedBy apart = isSpread ? RankedBy.ALL_PARTITIONS : RankedBy.PARTITION;
+        RankedBy by = isOutside ? RankedBy.ENGINE : apart;
+        Tie usual = by == RankedBy.PARTITION ? Rules.USUAL.tie() : Tie.SHARED;
+        Tie tie = request.find(LeaderboardFields.TIE).orElse(usual);
+        if (by != RankedBy.PARTITION && tie != Tie.SHARED) {
+            return Read.bad(
+                    FieldType.INVALID_FIELD,
+                    LeaderboardFields.TIE.name(),
+                    "partition hash and backend redis need tie shared");
+        }
+        Operator operator = request.find(LeaderboardFields.OPERATOR).orElse(Rules.USUAL.operator());
+        OpenLeaderboard command =
+                new OpenLeaderboard(
+                        tenant,
+                        new Rules(operator, tie, by),
+                        isSpread ? OpenLeaderboard.NEXT : 0,
+                        id,
+                        request.find(LeaderboardFields.RESET).orElse(""));
+        Route home = Route.of(tenant, id);
+        return Read.good(
+                new Verb.Preparation<>(
+                        new Verb.Inquiry<>(home, (state, now) -> mayOpen(state, command)),
+                        () -> new Verb.Intent<>(isSpread ? Route.shared(tenant) : home, command)));
+    }
+
+    private static Finding<Leaderboards> mayOpen(Leaderboards state, OpenLeaderboard command) {
+        if (command.rules().isOutside() && !state.sets().isThere()) {
+            return new Finding.Found<>(Answer.rejected(LeaderboardRejection.BACKEND_MISSING));
+        }
+        Optional<Leaderboard> taken =
+                state.find(Leaderboards.name(command.tenant(), command.id()))
+                        .filter(existing -> command.rules().isSpread())
+                        .filter(existing -> !existing.rules().isSpread());
+        return new Finding.Found<>(
+                taken.map(existing -> command.differences(state, existing))
+                        .map(
+                                differs ->
+                                        Answer.rejected(
+                                                LeaderboardRejection.LEADERBOARD_EXISTS_DIFFERENT,
+                                                differs::write))
+                        .orElse(Answer.done(out -> {})));
+    }
+
+    private static Read<Verb.Intent<Leaderboards>> readReport(Request request) {
+        Optional<Long> score = request.find(LeaderboardFields.SCORE);
+        Optional<Long> delta = request.find(LeaderboardFields.DELTA);
+        if (score.isPresent() == delta.isPresent()) {
+            return Read.bad(
+                    FieldType.INVALID_FIELD,
+                    LeaderboardFields.SCORE.name(),
+                    "send either score or delta, not both");
+        }
+        String leaderboard = request.get(LeaderboardFields.ID);
+        Player player =
+                Player.of(request.tenant(), leaderboard, request.get(LeaderboardFields.USER));
+        ScoreReport report =
+                new ScoreReport(
+                        delta.isPresent(),
+                        delta.or(() -> score).orElseThrow(),
+                        request.find(LeaderboardFields.SUBSCORE));
+        ReportScore command = new ReportScore(player, report, SpreadNames.has(request));
+        return Read.good(
+                new Verb.Intent<>(
+                        SpreadNames.routeOf(request, player.user()),
+                        request.find(LeaderboardFields.EVENT_ID)
+                                .<LeaderboardCommand>map(
+                                        id -> new ReportEvent(CommandId.of(id), command))
+                                .orElse(command)));
+    }
+}

@@ -1,0 +1,44 @@
+package io.windlass.features.leaderboard.api;
+
+import io.windlass.kernel.field.Glossary;
+
+/** The OpenAPI descriptions of the leaderboard request and response fields. */
+public final class LeaderboardGlossary {
+    public static final Glossary GLOSSARY =
+            Glossary.of(
+                    """
+                    around: The entries next to the user, the user included.
+                    backend: The engine that keeps the scores: this node, or a Redis server.
+                    began_at: The time when the season began.
+                    delta: The points to add; they may be negative.
+                    ended_at: The time when the season ended; null for the current one.
+                    entries: The entries, best first.
+                    event_id: The idempotency key of the report, scoped to the user; a retry \
+                    returns the first answer.
+                    from: The log position of the first score to revoke.
+                    id: The name of the leaderboard.
+                    lost_score: The user's score before the revocation.
+                    opened_at: The time when the leaderboard was opened.
+                    operator: The effect of a report: add, keep the best, set or subtract.
+                    partition: Whether members are in a single partition or hashed over all.
+                    percentile: The percentage of the other users who rank below this user.
+                    position: The position of the event in the log.
+                    rank: The rank, counted from 1.
+                    reason: The reason for the revocation, for the audit trail.
+                    reset: The times at which a new season begins, as a cron expression; null for \
+                    never.
+                    revoked_at: The time when the scores were revoked.
+                    score: The points.
+                    scores: The reports, decided in this order.
+                    season: The number of the season, counted from 1.
+                    seasons: The seasons, newest first.
+                    subscore: A second number that breaks ties.
+                    tie: The ranks of ties: first (1 2 3 4), shared (1 2 2 4) or dense (1 2 2 3).
+                    top: The best entries.
+                    total: The number of users with a score.
+                    user: The id of the user.
+                    users: The ids of the users to look up.
+                    """);
+
+    private LeaderboardGlossary() {}
+}

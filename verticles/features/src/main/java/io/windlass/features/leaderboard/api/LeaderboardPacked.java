@@ -1,0 +1,108 @@
+package io.windlass.features.leaderboard.api;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.base.layout.ResultLayout;
+import io.windlass.base.layout.ScoreLayout;
+import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.features.leaderboard.core.LeaderboardRejection;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Slots;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.protocol.PackedKind;
+import io.windlass.kernel.query.Finding;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The packed leaderboard messages of the binary protocol. */
+public final class LeaderboardPacked {
+    /** The type number of frames that carry scores. */
+    static final int SCORES = 13;
+
+    static final String UNKNOWN_LEADERBOARD = "unknown-leaderboard";
+
+    /** The wire numbers of the error codes for malformed scores; never reused. */
+    private static final Map<String, Integer> CODES =
+            Map.of(
+                    LeaderboardFields.INVALID_ID,
+                    1_110,
+                    UNKNOWN_LEADERBOARD,
+                    1_111,
+                    FieldType.INVALID_FIELD,
+                    1_112);
+
+    /** A handle holds the leaderboard's number in these low bits and its slot above them. */
+    private static final int NUMBER_BITS = 52;
+
+    private static final long NUMBER_MASK = (1L << NUMBER_BITS) - 1;
+
+    public static final List<PackedKind<Leaderboards>> ALL =
+            List.of(
+                    new PackedKind<>(
+                            SCORES,
+                            Endpoint.Scope.SCORE,
+                            ScoreLayout.BYTES,
+                            ResultLayout.BYTES,
+                            PackedScores::open,
+                            LeaderboardPacked::handleOf));
+
+    private LeaderboardPacked() {}
+
+    /** The slot in a handle. */
+    static int slot(long handle) {
+        return (int) (handle >>> NUMBER_BITS);
+    }
+
+    /** Resolves a handle; empty if it is unknown or belongs to another tenant. */
+    static Optional<Leaderboard> find(Leaderboards state, int tenant, long handle) {
+        long number = handle & NUMBER_MASK;
+        return number == 0 || number > state.count()
+                ? Optional.empty()
+                : Optional.of(state.leaderboard(number)).filter(row -> row.tenant() == tenant);
+    }
+
+    /** All error codes, sorted by name. */
+    public static SortedMap<String, Integer> codes() {
+        return new TreeMap<>(CODES);
+    }
+
+    static int code(String malformed) {
+        Integer number = CODES.get(malformed);
+        Invariant.hold(number != null, "a malformed score has a code without a number");
+        return number;
+    }
+
+    /** Resolves an id to its handle. The {@code detail} of the reply is always 0. */
+    private static Verb.Inquiry<Leaderboards> handleOf(int tenant, String id) {
+        return new Verb.Inquiry<>(
+                Route.of(tenant, id),
+                (state, now) ->
+                        new Finding.Found<>(
+                                state.find(Leaderboards.name(tenant, id))
+                                        .map(row -> handle(tenant, id, row))
+                                        .orElse(
+                                                Answer.rejected(
+                                                        LeaderboardRejection
+                                                                .LEADERBOARD_NOT_FOUND))));
+    }
+
+    /** Spread leaderboards have no handle: their scores are routed by user, not by leaderboard. */
+    private static Answer handle(int tenant, String id, Leaderboard row) {
+        if (row.rules().isSpread()) {
+            return Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD);
+        }
+        long slot = Slots.of(tenant, id);
+        return Answer.done(
+                out -> {
+                    out.number("handle", slot << NUMBER_BITS | row.number());
+                    out.number("detail", 0);
+                });
+    }
+}

@@ -1,0 +1,108 @@
+package io.windlass.features.leaderboard.api;
+
+import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.field.Result;
+import io.windlass.kernel.field.Result.Member;
+import io.windlass.kernel.field.Shapes;
+import java.util.List;
+
+/** The bodies of answers, each declared once; {@code LeaderboardDocuments} writes them. */
+final class LeaderboardResults {
+    private static final String ANY = "^.+$";
+
+    private static final Member ID = Member.of(LeaderboardFields.ID);
+    private static final Member USER = Member.of(LeaderboardFields.USER);
+    private static final Member SCORE = Member.of("score", Shapes.whole(Long.MIN_VALUE, 990));
+    private static final Member SUBSCORE = Member.of("subscore", Shapes.whole(Long.MIN_VALUE, 0));
+    private static final Member RANK = Member.of("rank", Shapes.whole(1, 1));
+    private static final Member SEASON = Member.of("season", Shapes.whole(1, 1));
+    private static final Member TOTAL = Member.of("total", Shapes.whole(0, 2));
+    private static final Member NEXT_CURSOR =
+            Member.of("next_cursor", Shapes.text("^[0-9]+$", "10")).orNull();
+    private static final Result ENTRY = Result.of(RANK, USER, SCORE, SUBSCORE);
+
+    static final Result LEADERBOARD =
+            Result.of(
+                    ID,
+                    Member.of(LeaderboardFields.OPERATOR),
+                    Member.of(LeaderboardFields.TIE),
+                    Member.of("reset", Shapes.text("0 0 1 * *")).orNull(),
+                    Member.of("opened_at", Shapes.time()));
+
+    static final Result SCORED =
+            Result.of(
+                    USER,
+                    SCORE,
+                    SUBSCORE,
+                    Member.of("position", Shapes.position()),
+                    RANK.usually());
+
+    static final Result REVOKED =
+            Result.of(
+                    USER,
+                    SCORE.orNull(),
+                    SUBSCORE.orNull(),
+                    Member.of("position", Shapes.position()).usually(),
+                    RANK.usually());
+
+    static final Result REVOCATIONS =
+            Result.of(
+                    Member.of(
+                            "entries",
+                            Shapes.list(
+                                    Result.of(
+                                            USER,
+                                            SCORE.orNull(),
+                                            SUBSCORE.orNull(),
+                                            Member.of("lost_score", SCORE.shape()),
+                                            SEASON,
+                                            Member.of("from", Shapes.position()),
+                                            Member.of(LeaderboardFields.REASON),
+                                            Member.of("position", Shapes.position()),
+                                            Member.of("revoked_at", Shapes.time())))),
+                    NEXT_CURSOR);
+
+    static final Result SEASONS =
+            Result.of(
+                    ID,
+                    Member.of(
+                            "seasons",
+                            Shapes.list(
+                                    Result.of(
+                                            SEASON,
+                                            TOTAL,
+                                            Member.of("began_at", Shapes.time()),
+                                            Member.of("ended_at", Shapes.time()).orNull()))));
+    static final Result TOP =
+            Result.of(ID, SEASON, TOTAL, Member.of("entries", Shapes.list(ENTRY)), NEXT_CURSOR);
+
+    static final Result STANDING =
+            Result.of(RANK, USER, SCORE, SUBSCORE, Member.of("percentile", Shapes.whole(0, 50)));
+
+    static final Result ENTRIES = Result.of(Member.of("entries", Shapes.list(ENTRY)));
+
+    static final Result VIEW =
+            Result.of(
+                    ID,
+                    SEASON,
+                    TOTAL,
+                    Member.of("top", Shapes.list(ENTRY)),
+                    Member.of("around", Shapes.list(ENTRY)));
+
+    static final List<Result> MESSAGES =
+            List.of(
+                    Result.of(op("top"), Member.of("entries", Shapes.list(ENTRY))),
+                    Result.of(op("rank"), USER, RANK.orNull(), SCORE.orNull()),
+                    Result.of(op("overtaken"), Member.of("by", Shapes.text(ANY, "u9")), RANK));
+
+    static final List<Answer.Success> DONE_OR_CREATED =
+            List.of(Answer.Success.DONE, Answer.Success.CREATED);
+
+    private LeaderboardResults() {}
+
+    /** The {@code op} field, which identifies the message type. */
+    private static Member op(String kind) {
+        return Member.of("op", Shapes.text("^" + kind + "$", kind));
+    }
+}

@@ -1,0 +1,31 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Width;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+
+/**
+ * Ends an expired season and starts the next one. Only the node sends this command, possibly more
+ * than once.
+ *
+ * @param leaderboard the number of the leaderboard
+ * @param season the number of the season
+ */
+@Message(value = 0x0206, format = 1)
+record CloseSeason(@Width(4) long leaderboard, @Width(4) long season)
+        implements LeaderboardCommand {
+    @Override
+    public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+        Leaderboard row = state.leaderboard(leaderboard);
+        boolean isDue =
+                row.season() == season
+                        && row.endsAtNanos() != Leaderboard.NEVER
+                        && row.endsAtNanos() <= moment.timeNanos()
+                        && state.hasRoomForSeason();
+        return isDue
+                ? Outcome.logged(new SeasonClosed(this))
+                : Outcome.answered(Answer.done(out -> {}));
+    }
+}

@@ -1,0 +1,172 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.table.NumberedRowType;
+import io.windlass.kernel.table.RowType;
+
+/**
+ * The row of a leaderboard.
+ *
+ * <pre>
+ *   0 number   1 tenant 32 | ranked by 8 | operator 8 | tie 8   2 opened at nanos   3 id reference
+ *   4 season   5 season ends at nanos   6 reset reference   7 revoked at sequence
+ * </pre>
+ *
+ * @param number its number within the partition, from 1
+ * @param tenant the owning tenant
+ * @param rules the scoring and ranking rules
+ * @param openedAtNanos when it was opened
+ * @param idReference its id in the byte store
+ * @param season the number of the current season
+ * @param endsAtNanos when that season ends, or {@link #NEVER}
+ * @param resetReference its cron expression in the byte store, or 0
+ * @param revokedAt the sequence of the latest revocation, or 0
+ */
+public record Leaderboard(
+        long number,
+        int tenant,
+        Rules rules,
+        long openedAtNanos,
+        long idReference,
+        long season,
+        long endsAtNanos,
+        long resetReference,
+        long revokedAt) {
+    /** The end time of an open-ended season. */
+    public static final long NEVER = 0;
+
+    /** The word of the row that holds its season. */
+    static final int SEASON = 4;
+
+    static final RowType<Leaderboard> ROWS = new Layout();
+
+    /**
+     * The options chosen when a leaderboard is opened.
+     *
+     * @param operator how a report is applied to the score
+     * @param tie how equal scores are ranked
+     * @param by where ranks are computed
+     */
+    public record Rules(Operator operator, Tie tie, RankedBy by) {
+        /** The default rules. */
+        public static final Rules USUAL = new Rules(Operator.INCR, Tie.FIRST, RankedBy.PARTITION);
+
+        /** Whether members are distributed over all partitions by user id. */
+        public boolean isSpread() {
+            return by == RankedBy.ALL_PARTITIONS;
+        }
+
+        /** Whether a single partition stores and ranks all members. */
+        public boolean isRankedHere() {
+            return by == RankedBy.PARTITION;
+        }
+
+        /** Whether an external engine computes the ranks. */
+        public boolean isOutside() {
+            return by == RankedBy.ENGINE;
+        }
+    }
+
+    /** Returns a copy with the given season and end time. */
+    public Leaderboard in(long otherSeason, long otherEndNanos) {
+        return new Leaderboard(
+                number,
+                tenant,
+                rules,
+                openedAtNanos,
+                idReference,
+                otherSeason,
+                otherEndNanos,
+                resetReference,
+                revokedAt);
+    }
+
+    /** Returns a copy with other rules; used when the leaderboard becomes spread. */
+    Leaderboard with(Rules others) {
+        return new Leaderboard(
+                number,
+                tenant,
+                others,
+                openedAtNanos,
+                idReference,
+                season,
+                endsAtNanos,
+                resetReference,
+                revokedAt);
+    }
+
+    /** Returns a copy whose latest revocation is at {@code sequence}. */
+    Leaderboard revoked(long sequence) {
+        return new Leaderboard(
+                number,
+                tenant,
+                rules,
+                openedAtNanos,
+                idReference,
+                season,
+                endsAtNanos,
+                resetReference,
+                sequence);
+    }
+
+    /** The key of a player in the season. */
+    public Id128 member(Player player) {
+        return member(player.member(), season);
+    }
+
+    /** Mixes {@code season} into a player's key. Applying it twice restores the original key. */
+    static Id128 member(Id128 player, long season) {
+        return new Id128(player.high() ^ Hashes.mix(season), player.low());
+    }
+
+    private static final int BY_SHIFT = 16;
+
+    private static final class Layout implements NumberedRowType<Leaderboard> {
+        @Override
+        public String name() {
+            return "leaderboards";
+        }
+
+        @Override
+        public int words() {
+            return 8;
+        }
+
+        @Override
+        public void write(Leaderboard row, long[] words, int at) {
+            words[at] = row.number;
+            words[at + 1] =
+                    Integer.toUnsignedLong(row.tenant) << 32
+                            | (long) row.rules.by.code() << BY_SHIFT
+                            | row.rules.operator.code() << 8
+                            | row.rules.tie.code();
+            words[at + 2] = row.openedAtNanos;
+            words[at + 3] = row.idReference;
+            words[at + SEASON] = row.season;
+            words[at + 5] = row.endsAtNanos;
+            words[at + 6] = row.resetReference;
+            words[at + 7] = row.revokedAt;
+        }
+
+        @Override
+        public Leaderboard read(long[] words, int at) {
+            long packed = words[at + 1];
+            Rules rules =
+                    new Rules(
+                            Operator.CODES.get((int) packed >>> 8 & 0xFF),
+                            Tie.CODES.get((int) packed & 0xFF),
+                            RankedBy.CODES.get((int) packed >>> BY_SHIFT & 0xFF));
+            return new Leaderboard(
+                    words[at],
+                    (int) (packed >>> 32),
+                    rules,
+                    words[at + 2],
+                    words[at + 3],
+                    words[at + SEASON],
+                    words[at + 5],
+                    words[at + 6],
+                    words[at + 7]);
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.RecordCommand;
+import io.windlass.kernel.rule.Outcome;
+
+/** The commands of leaderboards. Numbers 0x0201 to 0x027F, never reused. */
+public sealed interface LeaderboardCommand extends RecordCommand<Leaderboards>
+        permits OpenLeaderboard,
+                ReportScore,
+                ReportEvent,
+                MemberChange,
+                GuardedChange,
+                CloseSeason,
+                RevokeScores {
+    /** A refusal. */
+    static Outcome<Leaderboards> refused(LeaderboardRejection rejection) {
+        return Outcome.answered(Answer.rejected(rejection));
+    }
+}

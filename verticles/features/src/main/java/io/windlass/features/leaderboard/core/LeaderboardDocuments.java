@@ -1,0 +1,212 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.base.wire.Timestamps;
+import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Notice;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Builds response bodies. Values are copied from the rows first, so writing a body reads no state.
+ */
+public final class LeaderboardDocuments {
+    private static final long PERCENT = 100;
+
+    private LeaderboardDocuments() {}
+
+    static Document leaderboard(Leaderboards state, Leaderboard row) {
+        String id = state.idOf(row);
+        String reset = state.resetOf(row);
+        return out -> {
+            out.text("id", id);
+            out.text("operator", row.rules().operator().word());
+            out.text("tie", row.rules().tie().word());
+            if (reset.isEmpty()) {
+                out.absent("reset");
+            } else {
+                out.text("reset", reset);
+            }
+            out.text("opened_at", Timestamps.format(row.openedAtNanos()));
+        };
+    }
+
+    public static Document season(Season season, int total) {
+        return out -> {
+            out.number("season", season.ordinal());
+            out.number("total", total);
+            out.text("began_at", Timestamps.format(season.beganAtNanos()));
+            if (season.endedAtNanos() == 0) {
+                out.absent("ended_at");
+            } else {
+                out.text("ended_at", Timestamps.format(season.endedAtNanos()));
+            }
+        };
+    }
+
+    public static Document seasons(String id, List<Document> seasons) {
+        return out -> {
+            out.text("id", id);
+            out.list("seasons", seasons);
+        };
+    }
+
+    static void points(DocumentWriter out, String user, Points points) {
+        out.text("user", user);
+        out.number("score", points.first());
+        out.number("subscore", points.second());
+    }
+
+    /** Writes the score of a user, or nulls if there is none. */
+    static void held(DocumentWriter out, String user, Held held) {
+        if (held.isNothing()) {
+            out.text("user", user);
+            out.absent("score");
+            out.absent("subscore");
+        } else {
+            points(out, user, held.points());
+        }
+    }
+
+    static Document entry(Entry entry) {
+        return out -> {
+            out.number("rank", entry.rank());
+            points(out, entry.user(), entry.points());
+        };
+    }
+
+    /** The answer to a reported score: the user's current score and the log position. */
+    public record Reported(String user, Points points, Moment moment) implements Document {
+        /** Unwraps a response that may be {@link Ranked}. */
+        public static Reported of(Document told) {
+            return (Reported) (told instanceof Ranked ranked ? ranked.unranked : told);
+        }
+
+        @Override
+        public void write(DocumentWriter out) {
+            LeaderboardDocuments.points(out, user, points);
+            out.text("position", moment.position());
+        }
+    }
+
+    /** Adds the rank to a response about a user. */
+    record Ranked(Document unranked, long rank) implements Document {
+        @Override
+        public void write(DocumentWriter out) {
+            unranked.write(out);
+            out.number("rank", rank);
+        }
+    }
+
+    /** Returns the name of the season's sorted set in an external engine. */
+    public static String set(String leaderboard, Season season) {
+        return leaderboard + ":" + season.ordinal();
+    }
+
+    /**
+     * Builds the notice for external consumers; empty {@code points} mean the score was removed.
+     */
+    static Notice notice(Player player, Season season, Optional<Points> points) {
+        String leaderboard = player.leaderboard();
+        return new Notice(
+                player.tenant(),
+                leaderboard + "/" + player.user(),
+                out -> {
+                    out.text("leaderboard", leaderboard);
+                    out.number("season", season.ordinal());
+                    held(
+                            out,
+                            player.user(),
+                            points.map(has -> new Held(has, 1)).orElse(Held.NOTHING));
+                },
+                Optional.of(
+                        new Notice.Score(
+                                set(leaderboard, season),
+                                player.user(),
+                                points.map(Points::first))));
+    }
+
+    /**
+     * A page of members, best first.
+     *
+     * @param next the offset of the next page, or 0 on the last page
+     */
+    public static Document page(Header header, List<Entry> entries, int next) {
+        return out -> {
+            header.write(out);
+            out.list("entries", entries(entries));
+            if (next == 0) {
+                out.absent("next_cursor");
+            } else {
+                out.text("next_cursor", Integer.toString(next));
+            }
+        };
+    }
+
+    /** The top entries and the entries around a user. */
+    public static Document view(Header header, List<Entry> top, List<Entry> around) {
+        return out -> {
+            header.write(out);
+            out.list("top", entries(top));
+            out.list("around", entries(around));
+        };
+    }
+
+    /**
+     * A user's entry with its percentile.
+     *
+     * @param place the user's zero-based index
+     * @param total the number of members
+     */
+    public static Document standing(Entry entry, long place, int total) {
+        long behind = total - 1L - place;
+        return out -> {
+            entry(entry).write(out);
+            out.number("percentile", total == 1 ? PERCENT : PERCENT * behind / (total - 1));
+        };
+    }
+
+    /**
+     * The fields that precede a list of entries.
+     *
+     * @param id the id of the leaderboard
+     * @param season the ordinal of the season, from 1
+     * @param total the number of members
+     */
+    public record Header(String id, int season, int total) implements Document {
+        /** Returns the header for the members of one partition. */
+        public static Header of(Leaderboards state, Leaderboard leaderboard) {
+            return new Header(
+                    state.idOf(leaderboard),
+                    state.season(leaderboard.season()).ordinal(),
+                    state.view().size(leaderboard));
+        }
+
+        /** Adds the member count of another partition. */
+        public Header and(Header other) {
+            return new Header(id, season, total + other.total);
+        }
+
+        @Override
+        public void write(DocumentWriter out) {
+            out.text("id", id);
+            out.number("season", season);
+            out.number("total", total);
+        }
+    }
+
+    /** The message that sends the top entries to watchers. */
+    static Document top(List<Entry> entries) {
+        List<Document> members = entries(entries);
+        return out -> {
+            out.text("op", "top");
+            out.list("entries", members);
+        };
+    }
+
+    public static List<Document> entries(List<Entry> entries) {
+        return entries.stream().map(LeaderboardDocuments::entry).toList();
+    }
+}

@@ -1,0 +1,7 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.kernel.rule.Event;
+
+/** The events of leaderboards. Numbers 0x0281 to 0x02FF, never reused. */
+public sealed interface LeaderboardEvent extends Event<Leaderboards>
+        permits LeaderboardOpened, ScoreEvent, MembersRemoved, SeasonClosed, ScoresRevoked {}

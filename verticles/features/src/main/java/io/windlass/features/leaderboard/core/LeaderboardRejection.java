@@ -1,0 +1,45 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.kernel.answer.Rejection;
+
+/** The refusals of leaderboards, in order of precedence. None is logged. */
+public enum LeaderboardRejection implements Rejection {
+    /** The leaderboard of the path does not exist. */
+    LEADERBOARD_NOT_FOUND(1088, 404, Retry.NEVER, "There is no such leaderboard"),
+    /** The id was opened with other rules. */
+    LEADERBOARD_EXISTS_DIFFERENT(1089, 409, Retry.NEVER, "The leaderboard exists with other rules"),
+    /** The partition has run out of season numbers. */
+    LEADERBOARDS_EXHAUSTED(1090, 409, Retry.NEVER, "No more leaderboards can be opened"),
+    /** The user has no score here. */
+    USER_NOT_RANKED(1091, 404, Retry.NEVER, "The user has no score on this leaderboard"),
+    /** The event_id was used for a different report; its first outcome stands. */
+    EVENT_EXISTS_DIFFERENT(1092, 422, Retry.NEW_ID, "The event_id was used for a different report"),
+    /** The score would exceed 64 bits. */
+    SCORE_OUT_OF_RANGE(1093, 422, Retry.NEW_ID, "The score would exceed 64 bits"),
+    /** The leaderboard has no such season yet. */
+    SEASON_NOT_FOUND(1094, 404, Retry.NEVER, "The leaderboard has no such season"),
+    /** Other scores of the leaderboard were revoked since this request was read. */
+    REVOKED_MEANWHILE(1095, 409, Retry.SAME_ID, "Another revocation came first"),
+    /** The request needs all members in one partition. */
+    LEADERBOARD_SPREAD(
+            1096,
+            409,
+            Retry.NEVER,
+            "The leaderboard has members in several"
+                    + " partitions, which this request does not support"),
+    /** The leaderboard needs an external engine, but none is configured. */
+    BACKEND_MISSING(1097, 409, Retry.NEVER, "The node has no Redis: set redis.server"),
+    /** A member's score differs from the one that the command expects. */
+    SCORES_CHANGED_MEANWHILE(1098, 409, Retry.SAME_ID, "A score has changed meanwhile");
+
+    private final Terms terms;
+
+    LeaderboardRejection(int number, int status, Retry retry, String title) {
+        this.terms = new Terms(number, status, retry, title);
+    }
+
+    @Override
+    public Terms terms() {
+        return terms;
+    }
+}

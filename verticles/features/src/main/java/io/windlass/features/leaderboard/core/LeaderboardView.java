@@ -1,0 +1,285 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.base.collect.RankTree;
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.RowFollower;
+import io.windlass.kernel.table.Rows;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/**
+ * Maintains the ranks of a partition's leaderboards from the committed scores. Used on the
+ * partition's loop.
+ */
+public final class LeaderboardView implements RowFollower {
+    private static final int TOP = 10;
+
+    private final Leaderboards state;
+    private final Rows<Score> scores;
+    private final BySecondPoints order = new BySecondPoints();
+
+    /** Indexed by season number. */
+    private final List<Ranking> rankings = new ArrayList<>();
+
+    private final Map<Long, Top> tops = new HashMap<>();
+
+    /** The estimated memory use of all rankings, in bytes. */
+    private long memoryBytes;
+
+    /** Never read; keeps the JIT compiler from eliminating the prefetch loads. */
+    @SuppressWarnings("UnusedVariable")
+    private long touched;
+
+    /**
+     * A member with its rank.
+     *
+     * @param rank from 1
+     * @param user the user's id
+     * @param points the score and sub-score
+     */
+    public record Entry(long rank, String user, Points points) {}
+
+    /**
+     * The rank and the points of a user at the time of a look-up.
+     *
+     * @param rises the value of {@link RecentGains#count} at that time
+     */
+    public record Standing(long rank, Points points, long rises) {}
+
+    /**
+     * The cached top entries, valid while the ranking's change count equals {@code changes}.
+     *
+     * @param message the message shared by all watchers
+     */
+    public record Top(long changes, List<Entry> entries, Document message) {}
+
+    /** A view of the scores of a partition. */
+    LeaderboardView(Leaderboards state, Rows<Score> scores) {
+        this.state = state;
+        this.scores = scores;
+        scores.follow(this);
+    }
+
+    @Override
+    public void leaves(int row, long[] words, int at) {
+        Ranking ranking = ranking(Score.season(words[at + Score.OWNERS]));
+        if (Score.isRankedHere(words[at + Score.REACHED_AT])) {
+            ranking.remove(words[at + Score.FIRST], row);
+            memoryBytes += ranking.growth();
+        } else if (Score.isRankedOutside(words[at + Score.REACHED_AT])) {
+            ranking.countOutside(-1);
+        }
+    }
+
+    @Override
+    public void enters(int row, long[] words, int at) {
+        Ranking ranking = ranking(Score.season(words[at + Score.OWNERS]));
+        if (Score.isRankedHere(words[at + Score.REACHED_AT])) {
+            ranking.add(words[at + Score.FIRST], row);
+            memoryBytes += ranking.growth();
+        } else if (Score.isRankedOutside(words[at + Score.REACHED_AT])) {
+            ranking.countOutside(1);
+        }
+    }
+
+    @Override
+    public void touch(long[] words, int at) {
+        if (Score.isRankedHere(words[at + Score.REACHED_AT])) {
+            int season = Score.season(words[at + Score.OWNERS]);
+            touched += ranking(season).touch(words[at + Score.FIRST]);
+        }
+    }
+
+    @Override
+    public long memoryBytes() {
+        return memoryBytes;
+    }
+
+    /** The number of members of a leaderboard, including externally ranked ones. */
+    public int size(Leaderboard leaderboard) {
+        return ranking(leaderboard.season()).size();
+    }
+
+    /** Returns a member's zero-based index; empty if the member is not ranked here. */
+    public OptionalInt place(Leaderboard leaderboard, Id128 member) {
+        int row = row(member);
+        return row < 0
+                ? OptionalInt.empty()
+                : OptionalInt.of(
+                        ranking(leaderboard.season()).place(scores.wordAt(row, Score.FIRST), row));
+    }
+
+    /** Returns a member's rank, from 1; empty if the member is not ranked here. */
+    public OptionalLong rank(long leaderboard, Id128 member) {
+        int row = row(member);
+        if (row < 0) {
+            return OptionalLong.empty();
+        }
+        Tie tie = state.leaderboard(leaderboard).rules().tie();
+        int season = Score.season(scores.wordAt(row, Score.OWNERS));
+        return OptionalLong.of(ranking(season).rank(tie, scores.wordAt(row, Score.FIRST), row));
+    }
+
+    /** Adds the member's current rank to {@code answer} if this partition can compute it alone. */
+    Answer ranked(Answer answer, long leaderboard, Id128 member) {
+        OptionalLong rank = rank(leaderboard, member);
+        if (!(answer instanceof Answer.Accepted accepted)
+                || rank.isEmpty()
+                || state.leaderboard(leaderboard).rules().isSpread()) {
+            return answer;
+        }
+        return Answer.done(new LeaderboardDocuments.Ranked(accepted.document(), rank.getAsLong()));
+    }
+
+    /** Returns up to {@code limit} entries, starting at index {@code from}. */
+    public List<Entry> read(Leaderboard leaderboard, int from, int limit) {
+        List<Entry> entries = new ArrayList<>();
+        ranking(leaderboard.season())
+                .read(
+                        leaderboard.rules().tie(),
+                        from,
+                        limit,
+                        (rank, row) -> entries.add(entry(rank, row)));
+        return entries;
+    }
+
+    /** The number of changes of a leaderboard. */
+    public long changes(Leaderboard leaderboard) {
+        return ranking(leaderboard.season()).changes();
+    }
+
+    /** Returns the top entries, which are cached for all watchers until the ranking changes. */
+    public Top top(Leaderboard leaderboard) {
+        long changes = changes(leaderboard);
+        Top top = tops.get(leaderboard.season());
+        if (top == null || top.changes != changes) {
+            List<Entry> entries = read(leaderboard, 0, TOP);
+            boolean isSame = top != null && top.entries.equals(entries);
+            Document message = isSame ? top.message : LeaderboardDocuments.top(entries);
+            top = new Top(changes, entries, message);
+            tops.put(leaderboard.season(), top);
+        }
+        return top;
+    }
+
+    /** The current rank and points of a member. */
+    public Optional<Standing> standing(Leaderboard leaderboard, Id128 member) {
+        OptionalLong rank = rank(leaderboard.number(), member);
+        if (rank.isEmpty()) {
+            return Optional.empty();
+        }
+        long rises = ranking(leaderboard.season()).rises().count();
+        return Optional.of(new Standing(rank.getAsLong(), points(row(member)), rises));
+    }
+
+    /**
+     * Returns the user who most recently overtook {@code member}; empty if no one did or the gain
+     * has dropped out of {@link RecentGains}.
+     */
+    public Optional<String> overtaker(Leaderboard leaderboard, Id128 member, Standing before) {
+        Ranking ranking = ranking(leaderboard.season());
+        RecentGains rises = ranking.rises();
+        int row = row(member);
+        long score = scores.wordAt(row, Score.FIRST);
+        int place = ranking.place(score, row);
+        for (long i = rises.count() - 1; i >= rises.oldest(before.rises()); i--) {
+            int other = rises.member(i);
+            boolean wasBehind = other != row && rises.before(i) < score;
+            if (wasBehind && isAhead(ranking, other, place)) {
+                return Optional.of(user(other));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isAhead(Ranking ranking, int row, int place) {
+        return Score.isRankedHere(scores.wordAt(row, Score.REACHED_AT))
+                && ranking.place(scores.wordAt(row, Score.FIRST), row) < place;
+    }
+
+    /** Counts the members with a higher score than {@code score}. */
+    public int above(Leaderboard leaderboard, long score) {
+        return ranking(leaderboard.season()).above(score);
+    }
+
+    /** Returns the entry at {@code place} and up to {@code each} entries on either side. */
+    public List<Entry> around(Leaderboard leaderboard, int place, int each) {
+        int from = Math.max(0, place - each);
+        return read(leaderboard, from, place - from + 1 + each);
+    }
+
+    /** Returns the entries of {@code members}, ranked relative to each other. */
+    public List<Entry> among(Leaderboard leaderboard, List<Id128> members) {
+        Ranking all = ranking(leaderboard.season());
+        List<Integer> rows =
+                members.stream()
+                        .map(this::row)
+                        .filter(row -> row >= 0)
+                        .distinct()
+                        .sorted(
+                                Comparator.comparingInt(
+                                        row -> all.place(scores.wordAt(row, Score.FIRST), row)))
+                        .toList();
+        RankCount ranks = new RankCount(leaderboard.rules().tie(), order, 0, 1);
+        List<Entry> entries = new ArrayList<>();
+        for (int row : rows) {
+            entries.add(entry(entries.isEmpty() ? ranks.first(row) : ranks.next(row), row));
+        }
+        return entries;
+    }
+
+    /** Returns a member's row number, or -1 if the member is not ranked here. */
+    private int row(Id128 member) {
+        int row = scores.numberOf(Key.of(member));
+        return row >= 0 && Score.isRankedHere(scores.wordAt(row, Score.REACHED_AT)) ? row : -1;
+    }
+
+    private Entry entry(long rank, int row) {
+        return new Entry(rank, user(row), points(row));
+    }
+
+    private Points points(int row) {
+        return new Points(scores.wordAt(row, Score.FIRST), scores.wordAt(row, Score.SECOND));
+    }
+
+    private String user(int row) {
+        return state.text(Score.userReference(scores.wordAt(row, Score.OWNERS)));
+    }
+
+    private Ranking ranking(long season) {
+        while (rankings.size() <= season) {
+            rankings.add(new Ranking(order));
+        }
+        return rankings.get((int) season);
+    }
+
+    /** Breaks ties by the higher sub-score, then the earlier event, then the lower row number. */
+    private final class BySecondPoints implements RankTree.Order {
+        @Override
+        public boolean isBefore(int member, int other) {
+            long second = scores.wordAt(member, Score.SECOND);
+            long otherSecond = scores.wordAt(other, Score.SECOND);
+            if (second != otherSecond) {
+                return second > otherSecond;
+            }
+            long reached = scores.wordAt(member, Score.REACHED_AT);
+            long otherReached = scores.wordAt(other, Score.REACHED_AT);
+            return reached != otherReached ? reached < otherReached : member < other;
+        }
+
+        @Override
+        public boolean isLevel(int member, int other) {
+            return scores.wordAt(member, Score.FIRST) == scores.wordAt(other, Score.FIRST)
+                    && scores.wordAt(member, Score.SECOND) == scores.wordAt(other, Score.SECOND);
+        }
+    }
+}

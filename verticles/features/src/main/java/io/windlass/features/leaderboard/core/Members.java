@@ -1,0 +1,65 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The members of a leaderboard. As in Redis, a missing leaderboard reads as an empty one.
+ *
+ * @param state the committed rows
+ * @param leaderboard the leaderboard, if it exists
+ */
+public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
+    public int size() {
+        return leaderboard.map(state.view()::size).orElse(0);
+    }
+
+    /** A token for {@code WATCH} that changes whenever the members do. */
+    public String version() {
+        return leaderboard
+                .filter(there -> state.view().changes(there) > 0)
+                .map(there -> there.season() + ":" + state.view().changes(there))
+                .orElse("none");
+    }
+
+    /** A player's zero-based index, highest score first. */
+    public OptionalInt place(Id128 player) {
+        return leaderboard.isEmpty()
+                ? OptionalInt.empty()
+                : state.view().place(leaderboard.get(), member(leaderboard.get(), player));
+    }
+
+    /** A player's score, if any. */
+    public Optional<Long> score(Id128 player) {
+        return leaderboard
+                .flatMap(there -> state.score(member(there, player)))
+                .map(row -> row.points().first());
+    }
+
+    private static Id128 member(Leaderboard leaderboard, Id128 player) {
+        return Leaderboard.member(player, leaderboard.season());
+    }
+
+    /** Counts the members with a higher score than {@code score}. */
+    public int above(long score) {
+        return leaderboard.map(there -> state.view().above(there, score)).orElse(0);
+    }
+
+    /** Counts the members with {@code score} or a higher one. */
+    public int from(long score) {
+        return score == Long.MIN_VALUE ? size() : above(score - 1);
+    }
+
+    /** Returns up to {@code count} entries, starting at index {@code from}. */
+    public List<Entry> read(int from, int count) {
+        return leaderboard.map(there -> state.view().read(there, from, count)).orElse(List.of());
+    }
+
+    /** Returns the entry at {@code place} and up to {@code each} entries on either side. */
+    public List<Entry> around(int place, int each) {
+        return leaderboard.map(there -> state.view().around(there, place, each)).orElse(List.of());
+    }
+}

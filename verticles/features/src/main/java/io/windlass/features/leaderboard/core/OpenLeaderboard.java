@@ -1,0 +1,75 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.features.leaderboard.core.Leaderboard.Rules;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Differences;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+
+/**
+ * Opens a leaderboard under an id of the client's choice.
+ *
+ * @param tenant the owning tenant
+ * @param rules the scoring and ranking rules
+ * @param spread its number among the spread leaderboards, {@link #NEXT}, or 0 if it is not spread.
+ *     The lowest partition assigns these numbers and the others copy them.
+ * @param id the leaderboard id
+ * @param reset the cron expression for resets; empty for never
+ */
+@Message(value = 0x0201, format = 1)
+public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, String reset)
+        implements LeaderboardCommand {
+    /** The value of {@code spread} that requests the next free number. */
+    public static final long NEXT = -1;
+
+    @Override
+    public boolean isOpening() {
+        return true;
+    }
+
+    @Override
+    public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+        Optional<Leaderboard> existing = state.find(Leaderboards.name(tenant, id));
+        long next = state.spreadCount() + 1;
+        if (spread > next) {
+            return Outcome.answered(
+                    new Unavailable(
+                            Unavailable.Reason.STARTING,
+                            "an earlier leaderboard is still being opened"));
+        }
+        // A single-partition leaderboard opened while this command was in flight becomes spread.
+        boolean isOvertaken =
+                spread > 0 && existing.isPresent() && !existing.get().rules().isSpread();
+        if (existing.isPresent() && !isOvertaken) {
+            Differences differs = differences(state, existing.get());
+            return differs.isEmpty()
+                    ? Outcome.answered(
+                            Answer.done(LeaderboardDocuments.leaderboard(state, existing.get())))
+                    : Outcome.answered(
+                            Answer.rejected(
+                                    LeaderboardRejection.LEADERBOARD_EXISTS_DIFFERENT,
+                                    differs::write));
+        }
+        return state.hasRoomForSeason()
+                ? Outcome.logged(new LeaderboardOpened(spread == NEXT ? numbered(next) : this))
+                : LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARDS_EXHAUSTED);
+    }
+
+    /** Returns the fields in which {@code existing} differs from this request. */
+    public Differences differences(Leaderboards state, Leaderboard existing) {
+        Rules other = existing.rules();
+        return new Differences()
+                .compare("operator", rules.operator(), other.operator())
+                .compare("tie", rules.tie(), other.tie())
+                .compare("reset", reset, state.resetOf(existing))
+                .compare("partition", rules.isSpread(), other.isSpread())
+                .compare("backend", rules.isOutside(), other.isOutside());
+    }
+
+    private OpenLeaderboard numbered(long number) {
+        return new OpenLeaderboard(tenant, rules, number, id, reset);
+    }
+}

@@ -1,0 +1,103 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Sets scores like Redis' {@code ZADD} and {@code ZINCRBY}, ignoring the leaderboard's operator. A
+ * missing leaderboard is opened with the default rules.
+ *
+ * <pre>
+ *   flags u8 | tenant u32 | leaderboard text | count u32 | (score u64 | user text) of each
+ * </pre>
+ *
+ * @param flags the options of {@code ZADD} as bits
+ * @param tenant the owning tenant
+ * @param leaderboard the leaderboard id
+ * @param entries at least one, and only one with {@link #ADDS}
+ */
+@Message(value = PutScores.NUMBER, format = 1)
+public record PutScores(int flags, int tenant, String leaderboard, List<Entry> entries)
+        implements MemberChange {
+    static final int NUMBER = 0x0204;
+
+    /** {@code NX}: only adds new members. */
+    public static final int NEW_ONLY = 1;
+
+    /** {@code XX}: only updates existing members. */
+    public static final int KNOWN_ONLY = 2;
+
+    /** {@code GT}: updates an existing member only if the new score is greater. */
+    public static final int MORE_ONLY = 4;
+
+    /** {@code LT}: updates an existing member only if the new score is less. */
+    public static final int LESS_ONLY = 8;
+
+    /** {@code CH}: the reply counts changed members as well as new ones. */
+    public static final int COUNTS_CHANGES = 16;
+
+    /** {@code INCR}: adds to the current score and replies with the sum. */
+    public static final int ADDS = 32;
+
+    /** A member with its new score or increment. */
+    public record Entry(Player player, long score) {}
+
+    boolean has(int flag) {
+        return (flags & flag) != 0;
+    }
+
+    @Override
+    public List<Player> players() {
+        return entries.stream().map(Entry::player).toList();
+    }
+
+    @Override
+    public void write(Sink sink) {
+        sink.u8(flags).u32(tenant).text(leaderboard).u32(entries.size());
+        entries.forEach(entry -> sink.u64(entry.score()).text(entry.player().user()));
+    }
+
+    @Override
+    public long touch(Leaderboards state) {
+        return state.touch(entries.get(0).player());
+    }
+
+    @Override
+    public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+        Optional<Leaderboard> found = state.find(Leaderboards.name(tenant, leaderboard));
+        if (found.isPresent() && !found.get().rules().isRankedHere()) {
+            return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARD_SPREAD);
+        }
+        if (found.isEmpty() && !state.hasRoomForSeason()) {
+            return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARDS_EXHAUSTED);
+        }
+        Optional<ScoreChanges> changes = ScoreChanges.of(this, state);
+        if (changes.isEmpty()) {
+            return LeaderboardCommand.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE);
+        }
+        long season = found.map(Leaderboard::season).orElseGet(state::nextSeason);
+        return changes.get().list().isEmpty()
+                ? Outcome.answered(changes.get().answer())
+                : Outcome.logged(
+                        new ScoresPut(changes.get().result(), season, this, changes.get().list()));
+    }
+
+    static PutScores read(Source source) {
+        int flags = source.u8();
+        int tenant = source.u32();
+        String leaderboard = source.text();
+        int count = source.u32();
+        List<Entry> entries = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            long score = source.u64();
+            entries.add(new Entry(Player.of(tenant, leaderboard, source.text()), score));
+        }
+        return new PutScores(flags, tenant, leaderboard, entries);
+    }
+}

@@ -1,0 +1,45 @@
+package io.windlass.features.leaderboard.core;
+
+/**
+ * A ring buffer of a leaderboard's latest score increases, used to find who has just overtaken a
+ * watched user.
+ */
+final class RecentGains {
+    /** The capacity. A watcher that falls further behind may miss the overtaker. */
+    private static final int KEPT = 256;
+
+    private final int[] members = new int[KEPT];
+    private final long[] before = new long[KEPT];
+    private long count;
+
+    /** The number of gains so far. */
+    long count() {
+        return count;
+    }
+
+    /** Records that {@code member} is new or has risen from {@code score}. */
+    void add(int member, long score) {
+        members[slot(count)] = member;
+        before[slot(count)] = score;
+        count++;
+    }
+
+    /** The member of gain {@code number}, counted from 0, which must still be in the buffer. */
+    int member(long number) {
+        return members[slot(number)];
+    }
+
+    /** The member's score before gain {@code number}. */
+    long before(long number) {
+        return before[slot(number)];
+    }
+
+    /** The number of the oldest buffered gain at or after {@code since}. */
+    long oldest(long since) {
+        return Math.max(since, count - KEPT);
+    }
+
+    private static int slot(long number) {
+        return (int) (number % KEPT);
+    }
+}

@@ -1,0 +1,55 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Removes members from a leaderboard: tenant u32 | leaderboard text | count u32 | users, a text
+ * each.
+ *
+ * @param tenant the owning tenant
+ * @param leaderboard the leaderboard id
+ * @param players the members to remove
+ */
+@Message(value = 0x0205, format = 1)
+public record RemoveMembers(int tenant, String leaderboard, List<Player> players)
+        implements MemberChange {
+    @Override
+    public void write(Sink sink) {
+        sink.u32(tenant).text(leaderboard).u32(players.size());
+        players.forEach(player -> sink.text(player.user()));
+    }
+
+    @Override
+    public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+        Optional<Leaderboard> found = state.find(Leaderboards.name(tenant, leaderboard));
+        if (found.isPresent() && !found.get().rules().isRankedHere()) {
+            return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARD_SPREAD);
+        }
+        long there =
+                players.stream()
+                        .distinct()
+                        .filter(one -> found.flatMap(row -> state.score(row, one)).isPresent())
+                        .count();
+        return there == 0
+                ? Outcome.answered(MembersRemoved.answer(0))
+                : Outcome.logged(new MembersRemoved(there, found.orElseThrow().season(), this));
+    }
+
+    static RemoveMembers read(Source source) {
+        int tenant = source.u32();
+        String leaderboard = source.text();
+        int count = source.u32();
+        List<Player> players = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            players.add(Player.of(tenant, leaderboard, source.text()));
+        }
+        return new RemoveMembers(tenant, leaderboard, players);
+    }
+}

@@ -1,0 +1,71 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+
+/**
+ * Reports a user's score or delta: spread u8 | player | report.
+ *
+ * @param player the user and leaderboard
+ * @param report the score or delta
+ * @param isSpread whether the sender routed the command as for a spread leaderboard; on a mismatch
+ *     it may be in the wrong partition and must be retried
+ */
+@Message(value = 0x0202, format = 1)
+public record ReportScore(Player player, ScoreReport report, boolean isSpread)
+        implements LeaderboardCommand {
+    @Override
+    public void write(Sink sink) {
+        sink.u8(isSpread ? 1 : 0);
+        player.write(sink);
+        report.write(sink);
+    }
+
+    @Override
+    public long touch(Leaderboards state) {
+        return state.touch(player);
+    }
+
+    @Override
+    public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+        return decide(state, Optional.empty());
+    }
+
+    /** Decides the report. The caller has checked that the id {@code event}, if any, is unused. */
+    Outcome<Leaderboards> decide(Leaderboards state, Optional<CommandId> event) {
+        Optional<Leaderboard> found = state.find(player.leaderboardName());
+        if (found.isEmpty()) {
+            return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARD_NOT_FOUND);
+        }
+        if (found.get().rules().isSpread() != isSpread) {
+            return Outcome.answered(
+                    new Unavailable(
+                            Unavailable.Reason.STARTING, "the leaderboard is being opened"));
+        }
+        Optional<Score> before = state.score(found.get(), player);
+        Optional<Points> after =
+                report.after(found.get().rules().operator(), before.map(Score::points));
+        return after.isEmpty()
+                ? LeaderboardCommand.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE)
+                : Outcome.logged(
+                        new Scored(
+                                found.get().number(),
+                                found.get().member(player),
+                                before.isPresent() ? Optional.empty() : Optional.of(player.user()),
+                                report,
+                                before.map(Score::held).orElse(Held.NOTHING),
+                                after.get(),
+                                event));
+    }
+
+    static ReportScore read(Source source) {
+        boolean isSpread = source.u8() != 0;
+        return new ReportScore(Player.read(source), ScoreReport.read(source), isSpread);
+    }
+}

@@ -1,0 +1,117 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.table.RowType;
+
+/**
+ * The row of a member of a leaderboard.
+ *
+ * <pre>
+ *   0-1 member   2 points   3 second points   4 reached at sequence
+ *   5 season 24 | user reference 40
+ * </pre>
+ *
+ * <p>The sequence is stored bitwise inverted for an externally ranked member, which the partition's
+ * ranking leaves out.
+ *
+ * @param member hash of leaderboard, season and user
+ * @param points the score and sub-score
+ * @param reachedAt the sequence of the event that set the points, or {@link #NEVER} after removal
+ * @param season number of the season
+ * @param userReference the user's id in the byte store
+ * @param isOutside whether an external engine computes the rank
+ */
+record Score(
+        Id128 member,
+        Points points,
+        long reachedAt,
+        long season,
+        long userReference,
+        boolean isOutside) {
+    static final RowType<Score> ROWS = new Layout();
+    static final int FIRST = 2;
+    static final int SECOND = 3;
+    static final int REACHED_AT = 4;
+    static final int OWNERS = 5;
+
+    /** The maximum number of seasons per partition, over all leaderboards. */
+    static final long SEASONS_MAX = (1 << 24) - 1;
+
+    private static final long NEVER = 0;
+    private static final int REFERENCE_BITS = 40;
+    private static final long REFERENCE_MASK = (1L << REFERENCE_BITS) - 1;
+
+    /** Whether the stored word {@code reachedAt} marks a score that this partition ranks. */
+    static boolean isRankedHere(long reachedAt) {
+        return reachedAt > NEVER;
+    }
+
+    /** Whether the stored word {@code reachedAt} marks an externally ranked score. */
+    static boolean isRankedOutside(long reachedAt) {
+        return reachedAt < ~NEVER;
+    }
+
+    /** Whether the member has a score. */
+    boolean isRanked() {
+        return reachedAt != NEVER;
+    }
+
+    /** The member's score. */
+    Held held() {
+        return new Held(points, reachedAt);
+    }
+
+    /** Returns a copy with the score {@code held}. */
+    Score having(Held held) {
+        return new Score(member, held.points(), held.since(), season, userReference, isOutside);
+    }
+
+    /** Extracts the season from the {@link #OWNERS} word. */
+    static int season(long owners) {
+        return (int) (owners >>> REFERENCE_BITS);
+    }
+
+    /** Extracts the user reference from the {@link #OWNERS} word. */
+    static long userReference(long owners) {
+        return owners & REFERENCE_MASK;
+    }
+
+    private static final class Layout implements RowType<Score> {
+        @Override
+        public String name() {
+            return "leaderboard-scores";
+        }
+
+        @Override
+        public int keyWords() {
+            return 2;
+        }
+
+        @Override
+        public int words() {
+            return 6;
+        }
+
+        @Override
+        public void write(Score row, long[] words, int at) {
+            words[at] = row.member.high();
+            words[at + 1] = row.member.low();
+            words[at + FIRST] = row.points.first();
+            words[at + SECOND] = row.points.second();
+            words[at + REACHED_AT] = row.isOutside ? ~row.reachedAt : row.reachedAt;
+            words[at + OWNERS] = row.season << REFERENCE_BITS | row.userReference;
+        }
+
+        @Override
+        public Score read(long[] words, int at) {
+            long reachedAt = words[at + REACHED_AT];
+            return new Score(
+                    new Id128(words[at], words[at + 1]),
+                    new Points(words[at + FIRST], words[at + SECOND]),
+                    reachedAt < 0 ? ~reachedAt : reachedAt,
+                    season(words[at + OWNERS]),
+                    userReference(words[at + OWNERS]),
+                    reachedAt < 0);
+        }
+    }
+}

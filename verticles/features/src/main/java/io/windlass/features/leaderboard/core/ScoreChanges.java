@@ -1,0 +1,106 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.features.leaderboard.core.PutScores.Entry;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.protocol.RespCommand;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Computes the score changes of a {@link PutScores} command. */
+final class ScoreChanges {
+    private final PutScores command;
+    private final Leaderboards state;
+    private final Optional<Leaderboard> leaderboard;
+    private final Map<Player, ScoreChange> changes = new LinkedHashMap<>();
+    private Optional<Points> last = Optional.empty();
+    private int added;
+    private int changed;
+
+    private ScoreChanges(PutScores command, Leaderboards state) {
+        this.command = command;
+        this.state = state;
+        this.leaderboard = state.find(Leaderboards.name(command.tenant(), command.leaderboard()));
+    }
+
+    /** Computes the changes; empty if a score would overflow. */
+    static Optional<ScoreChanges> of(PutScores command, Leaderboards state) {
+        ScoreChanges changes = new ScoreChanges(command, state);
+        for (int i = 0; i < command.entries().size(); i++) {
+            if (!changes.add(i)) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(changes);
+    }
+
+    /** One change per member whose score changed. */
+    List<ScoreChange> list() {
+        return List.copyOf(changes.values());
+    }
+
+    /** The number to reply with: the new score for {@code INCR}, otherwise a member count. */
+    long result() {
+        if (command.has(PutScores.ADDS)) {
+            return last.orElseThrow().first();
+        }
+        return command.has(PutScores.COUNTS_CHANGES) ? changed : added;
+    }
+
+    /** The answer if nothing changes. */
+    Answer answer() {
+        return command.has(PutScores.ADDS) && last.isEmpty()
+                ? Answer.done(out -> out.absent(RespCommand.SCORE))
+                : answer(command, result());
+    }
+
+    /** Wraps {@code result} in the reply to {@code command}. */
+    static Answer answer(PutScores command, long result) {
+        String name = command.has(PutScores.ADDS) ? RespCommand.SCORE : "count";
+        return Answer.done(out -> out.number(name, result));
+    }
+
+    private boolean add(int number) {
+        Entry entry = command.entries().get(number);
+        Player player = entry.player();
+        Optional<ScoreChange> earlier = Optional.ofNullable(changes.get(player));
+        Optional<Held> held =
+                earlier.isPresent()
+                        ? Optional.empty()
+                        : leaderboard.flatMap(row -> state.score(row, player)).map(Score::held);
+        Optional<Points> had = earlier.map(ScoreChange::after).or(() -> held.map(Held::points));
+        ScoreReport report =
+                new ScoreReport(command.has(PutScores.ADDS), entry.score(), Optional.empty());
+        Optional<Points> after = report.after(Operator.SET, had);
+        if (after.isEmpty()) {
+            return false;
+        }
+        if (isWanted(had, after.get())) {
+            last = after;
+            added += had.isEmpty() ? 1 : 0;
+            if (!after.equals(had)) {
+                changed++;
+                changes.put(
+                        player,
+                        new ScoreChange(
+                                earlier.map(ScoreChange::entry).orElse(number),
+                                earlier.map(ScoreChange::before)
+                                        .or(() -> held)
+                                        .orElse(Held.NOTHING),
+                                after.get()));
+            }
+        }
+        return true;
+    }
+
+    private boolean isWanted(Optional<Points> before, Points after) {
+        if (before.isEmpty()) {
+            return !command.has(PutScores.KNOWN_ONLY);
+        }
+        long change = Long.compare(after.first(), before.get().first());
+        return !command.has(PutScores.NEW_ONLY)
+                && !(command.has(PutScores.MORE_ONLY) && change <= 0)
+                && !(command.has(PutScores.LESS_ONLY) && change >= 0);
+    }
+}

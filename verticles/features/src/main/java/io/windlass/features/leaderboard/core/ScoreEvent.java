@@ -1,0 +1,7 @@
+package io.windlass.features.leaderboard.core;
+
+/** An event that changes scores and links to each affected player's previous score event. */
+sealed interface ScoreEvent extends LeaderboardEvent permits Scored, ScoresPut {
+    /** The score of a player before this event. */
+    Held before(Player player);
+}

@@ -1,0 +1,127 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Notice;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A score was reported. The user's points may be unchanged.
+ *
+ * <pre>
+ *   flags u8 (1 = new member, 2 = has an event id, 4 = id text) | leaderboard u32 | member 16
+ *   | points after: u64 u64 | score before | report | [event id 16 [id text]] | [user text]
+ * </pre>
+ *
+ * @param leaderboard the number of the leaderboard
+ * @param member see {@link Score}
+ * @param user the user id, present only for a new member
+ * @param report the reported score or delta
+ * @param before the previous score
+ * @param after the new points
+ * @param event the id of the event, if it has one
+ */
+@Message(value = Scored.NUMBER, format = 1)
+public record Scored(
+        long leaderboard,
+        Id128 member,
+        Optional<String> user,
+        ScoreReport report,
+        Held before,
+        Points after,
+        Optional<CommandId> event)
+        implements ScoreEvent {
+    static final int NUMBER = 0x0282;
+    private static final int NEW = 1;
+    private static final int HAS_EVENT = 2;
+    private static final int ID_TEXT = 4;
+
+    @Override
+    public int type() {
+        return NUMBER;
+    }
+
+    @Override
+    public void write(Sink sink) {
+        boolean hasText = event.isPresent() && !event.get().isUuid();
+        sink.u8(
+                (user.isPresent() ? NEW : 0)
+                        | (event.isPresent() ? HAS_EVENT : 0)
+                        | (hasText ? ID_TEXT : 0));
+        sink.u32((int) leaderboard).u128(member).u64(after.first()).u64(after.second());
+        before.write(sink);
+        report.write(sink);
+        event.ifPresent(
+                id -> {
+                    sink.u128(id.value());
+                    id.writeText(sink);
+                });
+        user.ifPresent(sink::text);
+    }
+
+    @Override
+    public void evolve(Leaderboards state, Moment moment) {
+        state.score(this, moment.sequence());
+    }
+
+    @Override
+    public Answer answer(Leaderboards state, Moment moment) {
+        return Answer.done(new LeaderboardDocuments.Reported(userOf(state), after, moment));
+    }
+
+    @Override
+    public Answer settled(Leaderboards committed, Answer answer) {
+        return committed.view().ranked(answer, leaderboard, member);
+    }
+
+    @Override
+    public List<Notice> notices(Leaderboards committed, Moment moment) {
+        Leaderboard row = committed.leaderboard(leaderboard);
+        Player player = Player.of(row.tenant(), committed.idOf(row), userOf(committed));
+        Season season = committed.season(committed.row(member).season());
+        return List.of(LeaderboardDocuments.notice(player, season, Optional.of(after)));
+    }
+
+    @Override
+    public Held before(Player player) {
+        return before;
+    }
+
+    @Override
+    public Command<Leaderboards> cause(Leaderboards state) {
+        Leaderboard row = state.leaderboard(leaderboard);
+        ReportScore score =
+                new ReportScore(
+                        Player.of(row.tenant(), state.idOf(row), userOf(state)),
+                        report,
+                        row.rules().isSpread());
+        return event.isPresent() ? new ReportEvent(event.get(), score) : score;
+    }
+
+    static Scored read(Source source) {
+        int flags = source.u8();
+        long leaderboard = source.u32();
+        Id128 member = source.u128();
+        Points after = new Points(source.u64(), source.u64());
+        Held before = Held.read(source);
+        ScoreReport report = ScoreReport.read(source);
+        Optional<CommandId> event =
+                (flags & HAS_EVENT) == 0
+                        ? Optional.empty()
+                        : Optional.of(
+                                CommandId.read(source.u128(), (flags & ID_TEXT) != 0, source));
+        Optional<String> user = (flags & NEW) == 0 ? Optional.empty() : Optional.of(source.text());
+        return new Scored(leaderboard, member, user, report, before, after, event);
+    }
+
+    private String userOf(Leaderboards state) {
+        return user.orElseGet(() -> state.userOf(state.row(member)));
+    }
+}

@@ -1,0 +1,35 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SharedTable;
+import java.util.Set;
+
+/**
+ * The set of spread leaderboards, which the edge uses to route requests.
+ *
+ * @param names the hashed keys of the leaderboards
+ */
+public record SpreadNames(Set<Id128> names) implements SharedTable {
+    /** The version of the empty set. It is 1 because the empty set is already a valid table. */
+    public static final int FIRST = 1;
+
+    @Override
+    public long number() {
+        return (long) names.size() + FIRST;
+    }
+
+    /** Whether the request's leaderboard is spread. */
+    public static boolean has(Request request) {
+        String id = request.get(LeaderboardFields.ID);
+        return request.shared(SpreadNames.class)
+                .names()
+                .contains(Leaderboards.name(request.tenant(), id));
+    }
+
+    /** Routes by {@code user} if the request's leaderboard is spread, otherwise by its id. */
+    public static Route routeOf(Request request, String user) {
+        return Route.of(request.tenant(), has(request) ? user : request.get(LeaderboardFields.ID));
+    }
+}

@@ -1,0 +1,154 @@
+package io.windlass.features.leaderboard.resp;
+
+import io.windlass.features.leaderboard.core.GuardedChange;
+import io.windlass.features.leaderboard.core.GuardedChange.Expected;
+import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.core.LeaderboardRejection;
+import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.Members;
+import io.windlass.features.leaderboard.core.Player;
+import io.windlass.features.leaderboard.core.RemoveMembers;
+import io.windlass.features.leaderboard.resp.SortedSetRange.Places;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Removes the members in a range of ranks or scores. Rules cannot read ranks, so each step looks up
+ * at most {@link #STEP} members in the committed ranking and removes them if their scores are
+ * unchanged. Used by one request, on one thread at a time.
+ */
+final class RangeRemoval implements Verb.Steps<Leaderboards>, Question<Leaderboards> {
+    private static final int STEP = 1_000;
+
+    private final int tenant;
+    private final String leaderboard;
+    private final Order order;
+    private final Function<List<Entry>, Answer> answer;
+    private final List<Entry> removed = new ArrayList<>();
+    private Function<Members, Places> range;
+    private boolean hasBegun;
+    private int left;
+    private List<Entry> found = List.of();
+    private Optional<Command<Leaderboards>> next = Optional.empty();
+
+    /** The order of removal, which also determines how the range is recomputed after a step. */
+    enum Order {
+        /** The highest score first. */
+        HIGHEST_FIRST,
+        /** The lowest score first. */
+        LOWEST_FIRST,
+        /** The highest score first; the range keeps its start index. */
+        BY_PLACE
+    }
+
+    /**
+     * Creates a removal.
+     *
+     * @param range computes the index range to remove, with the highest score at 0
+     * @param answer builds the reply from the removed members, in order of removal
+     */
+    RangeRemoval(
+            int tenant,
+            String leaderboard,
+            Order order,
+            Function<Members, Places> range,
+            Function<List<Entry>, Answer> answer) {
+        this.tenant = tenant;
+        this.leaderboard = leaderboard;
+        this.order = order;
+        this.range = range;
+        this.answer = answer;
+    }
+
+    @Override
+    public Route route() {
+        return Route.of(tenant, leaderboard);
+    }
+
+    @Override
+    public Question<Leaderboards> question() {
+        return this;
+    }
+
+    @Override
+    public Finding<Leaderboards> ask(Leaderboards committed, Moment now) {
+        Optional<Leaderboard> row = committed.find(Leaderboards.name(tenant, leaderboard));
+        if (row.isPresent() && !row.get().rules().isRankedHere()) {
+            return new Finding.Found<>(Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD));
+        }
+        Members members = new Members(committed, row);
+        Places places = range.apply(members);
+        left = hasBegun ? Math.min(left, places.length()) : places.length();
+        if (!hasBegun && order == Order.BY_PLACE) {
+            range =
+                    later ->
+                            new Places(places.from(), Math.min(places.from() + left, later.size()));
+        }
+        hasBegun = true;
+        find(members, places);
+        return new Finding.Found<>(Answer.done(out -> {}));
+    }
+
+    private void find(Members members, Places places) {
+        int count = Math.min(left, STEP);
+        if (count == 0) {
+            found = List.of();
+            return;
+        }
+        boolean isLowestFirst = order == Order.LOWEST_FIRST;
+        found =
+                new ArrayList<>(
+                        members.read(isLowestFirst ? places.end() - count : places.from(), count));
+        if (isLowestFirst) {
+            Collections.reverse(found);
+        }
+        List<Expected> expected =
+                found.stream()
+                        .map(
+                                one ->
+                                        new Expected(
+                                                Player.of(tenant, leaderboard, one.user()),
+                                                Optional.of(one.points())))
+                        .toList();
+        List<Player> players = expected.stream().map(Expected::player).toList();
+        next =
+                Optional.of(
+                        new GuardedChange(
+                                new RemoveMembers(tenant, leaderboard, players), expected));
+    }
+
+    @Override
+    public boolean isDone() {
+        return found.isEmpty();
+    }
+
+    @Override
+    public Command<Leaderboards> next() {
+        return next.orElseThrow();
+    }
+
+    @Override
+    public void executed() {
+        removed.addAll(found);
+        left -= found.size();
+        if (left == 0) {
+            found = List.of();
+        }
+    }
+
+    @Override
+    public Answer answer() {
+        return answer.apply(removed);
+    }
+}

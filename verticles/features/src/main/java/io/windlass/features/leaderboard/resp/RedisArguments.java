@@ -1,0 +1,141 @@
+package io.windlass.features.leaderboard.resp;
+
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.field.Read;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Parses the arguments of a Redis command from left to right. After an error, methods return
+ * placeholders, and {@link #end} reports the first error.
+ */
+final class RedisArguments {
+    static final String INVALID_ARGUMENT = "invalid-argument";
+
+    private static final int ASCII_END = 0x80;
+
+    static final String SYNTAX_ERROR = "syntax error";
+
+    private final List<String> words;
+    private int next;
+    private Optional<Malformed> problem = Optional.empty();
+
+    RedisArguments(List<String> words) {
+        this.words = words;
+    }
+
+    boolean hasMore() {
+        return next < words.size();
+    }
+
+    /** Reads a key or member to write, and validates it against {@code field}. */
+    String id(Field<String> field) {
+        String name = text(word(field.name()));
+        if (problem.isEmpty() && field.read(name) instanceof Read.Bad<String> bad) {
+            problem = Optional.of(bad.why());
+        }
+        return name;
+    }
+
+    /** Reads a key or member to look up. It is not validated: an invalid name matches nothing. */
+    String sought(Field<String> field) {
+        return text(word(field.name()));
+    }
+
+    /** Decodes an argument as UTF-8. Invalid bytes yield a name that cannot exist. */
+    private static String text(String word) {
+        return word.chars().allMatch(one -> one < ASCII_END)
+                ? word
+                : FieldTypes.utf8(word.getBytes(StandardCharsets.ISO_8859_1))
+                        .orElse("\u0000" + word);
+    }
+
+    /** Reads a score or increment as a 64-bit integer. */
+    long score() {
+        String word = word("score");
+        Optional<Long> whole = RedisNumbers.whole(word);
+        if (whole.isEmpty()) {
+            refuse(
+                    RedisNumbers.isNumber(word)
+                            ? "score " + word + " is not a whole number of 64 bits"
+                            : "value is not a valid float");
+        }
+        return whole.orElse(0L);
+    }
+
+    /** Reads an index or count as a 64-bit integer. */
+    long number(String name) {
+        Optional<Long> whole = RedisNumbers.whole(word(name));
+        if (whole.isEmpty()) {
+            refuse("value is not an integer or out of range");
+        }
+        return whole.orElse(0L);
+    }
+
+    /** Reads a non-negative count, capped at {@code Integer.MAX_VALUE}. */
+    int count() {
+        Optional<Long> whole = RedisNumbers.whole(word("count")).filter(one -> one >= 0);
+        if (whole.isEmpty()) {
+            refuse("value is out of range, must be positive");
+        }
+        return (int) Math.min(whole.orElse(0L), Integer.MAX_VALUE);
+    }
+
+    /** Reads a bound of a score range; a leading {@code (} makes it exclusive. */
+    ScoreBound bound(String name) {
+        String word = word(name);
+        boolean isLeftOut = word.startsWith("(");
+        Optional<ScoreBound> bound =
+                RedisNumbers.bound(isLeftOut ? word.substring(1) : word, isLeftOut);
+        if (bound.isEmpty()) {
+            refuse("min or max is not a float");
+        }
+        return bound.orElse(ScoreBound.LOWEST);
+    }
+
+    /** The number of remaining arguments. */
+    int left() {
+        return words.size() - next;
+    }
+
+    /** Consumes the next argument if it equals {@code option}, ignoring case. */
+    boolean take(String option) {
+        boolean isNext = hasMore() && words.get(next).equalsIgnoreCase(option);
+        next += isNext ? 1 : 0;
+        return isNext;
+    }
+
+    /** Whether a remaining argument equals {@code option}, ignoring case. */
+    boolean has(String option) {
+        return words.subList(next, words.size()).stream().anyMatch(option::equalsIgnoreCase);
+    }
+
+    /** Records an error unless one is already recorded. */
+    void refuse(String detail) {
+        if (problem.isEmpty()) {
+            problem = Optional.of(new Malformed(INVALID_ARGUMENT, "", detail));
+        }
+    }
+
+    /**
+     * Returns the first error, or else the result of {@code maker}. Unread arguments are an error.
+     */
+    <T> Read<T> end(Supplier<T> maker) {
+        if (hasMore()) {
+            refuse(SYNTAX_ERROR);
+        }
+        return problem.isPresent() ? new Read.Bad<>(problem.get()) : Read.good(maker.get());
+    }
+
+    private String word(String name) {
+        if (!hasMore()) {
+            refuse("syntax error: " + name + " is missing");
+            return "";
+        }
+        return words.get(next++);
+    }
+}

@@ -1,0 +1,137 @@
+package io.windlass.features.leaderboard.resp;
+
+import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.Members;
+import io.windlass.features.leaderboard.core.MembersRemoved;
+import io.windlass.features.leaderboard.resp.RangeRemoval.Order;
+import io.windlass.features.leaderboard.resp.SortedSetRange.Places;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.protocol.RespCommand;
+import java.util.List;
+import java.util.function.Function;
+
+/** The Redis commands that remove members by rank or score, or empty a leaderboard. */
+final class RemovalCommands {
+    static final List<RespCommand<Leaderboards>> ALL =
+            List.of(
+                    pop("ZPOPMAX", Order.HIGHEST_FIRST),
+                    pop("ZPOPMIN", Order.LOWEST_FIRST),
+                    remove("ZREMRANGEBYRANK", "key start stop", "chess 0 -101", Order.BY_PLACE),
+                    remove(
+                            "ZREMRANGEBYSCORE",
+                            "key min max",
+                            "chess -inf (10",
+                            Order.HIGHEST_FIRST),
+                    delete("DEL"),
+                    delete("UNLINK"));
+
+    private RemovalCommands() {}
+
+    private static RespCommand<Leaderboards> pop(String name, Order order) {
+        return new RespCommand<>(
+                name,
+                Scope.SCORE,
+                "key [count]",
+                List.of("chess", "chess 2"),
+                (tenant, arguments) -> {
+                    RedisArguments words = new RedisArguments(arguments);
+                    String key = words.sought(LeaderboardFields.KEY);
+                    boolean hasCount = words.hasMore();
+                    int count = hasCount ? words.count() : 1;
+                    Function<Members, Places> range =
+                            members -> {
+                                int size = members.size();
+                                int taken = Math.min(count, size);
+                                return order == Order.HIGHEST_FIRST
+                                        ? new Places(0, taken)
+                                        : new Places(size - taken, size);
+                            };
+                    return words.end(
+                            () ->
+                                    new RangeRemoval(
+                                            tenant,
+                                            key,
+                                            order,
+                                            range,
+                                            removed -> popped(removed, hasCount)));
+                });
+    }
+
+    /** Without a count the reply is a flat array, even in RESP3. */
+    private static Answer popped(List<Entry> removed, boolean hasCount) {
+        if (hasCount) {
+            return SortedSetRange.answer(removed, true);
+        }
+        Document one = removed.isEmpty() ? out -> {} : SortedSetRange.member(removed.get(0), true);
+        return Answer.done(one);
+    }
+
+    private static RespCommand<Leaderboards> remove(
+            String name, String usage, String example, Order order) {
+        return new RespCommand<>(
+                name,
+                Scope.SCORE,
+                usage,
+                List.of(example),
+                (tenant, arguments) -> {
+                    RedisArguments words = new RedisArguments(arguments);
+                    String key = words.sought(LeaderboardFields.KEY);
+                    Function<Members, Places> range =
+                            order == Order.BY_PLACE ? places(words) : scores(words);
+                    return words.end(
+                            () ->
+                                    new RangeRemoval(
+                                            tenant,
+                                            key,
+                                            order,
+                                            range,
+                                            removed -> MembersRemoved.answer(removed.size())));
+                });
+    }
+
+    /** Redis counts these indexes from the lowest score. */
+    private static Function<Members, Places> places(RedisArguments words) {
+        long start = words.number("start");
+        long stop = words.number("stop");
+        return members -> {
+            int size = members.size();
+            Places lowestFirst = Places.of(start, stop, size);
+            return new Places(size - lowestFirst.end(), size - lowestFirst.from());
+        };
+    }
+
+    private static Function<Members, Places> scores(RedisArguments words) {
+        ScoreBound least = words.bound("min");
+        ScoreBound most = words.bound("max");
+        return members -> new Places(most.above(members), least.from(members));
+    }
+
+    private static RespCommand<Leaderboards> delete(String name) {
+        return new RespCommand<>(
+                name,
+                Scope.SCORE,
+                "key [key ...]",
+                List.of("chess"),
+                RemovalCommands::readDelete,
+                CommandParts::ofKeys);
+    }
+
+    private static Read<Verb.Demand<Leaderboards>> readDelete(int tenant, List<String> arguments) {
+        RedisArguments words = new RedisArguments(arguments);
+        String key = words.sought(LeaderboardFields.KEY);
+        return words.end(
+                () ->
+                        new RangeRemoval(
+                                tenant,
+                                key,
+                                Order.HIGHEST_FIRST,
+                                members -> new Places(0, members.size()),
+                                removed -> MembersRemoved.answer(removed.isEmpty() ? 0 : 1)));
+    }
+}

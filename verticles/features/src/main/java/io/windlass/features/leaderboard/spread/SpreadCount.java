@@ -1,0 +1,46 @@
+package io.windlass.features.leaderboard.spread;
+
+import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.spread.SpreadQuery.Round;
+import io.windlass.features.leaderboard.spread.SpreadQuery.Step;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Computes the global ranks of members by counting the higher scores in all partitions. */
+final class SpreadCount implements Round {
+    private final List<Entry> entries;
+    private final Function<List<Entry>, Step> end;
+    private final Map<Long, Long> above = new TreeMap<>();
+
+    /**
+     * @param entries the members to rank; their current ranks are ignored
+     * @param end receives the ranked entries and returns the next step
+     */
+    SpreadCount(List<Entry> entries, Function<List<Entry>, Step> end) {
+        this.entries = entries;
+        this.end = end;
+        entries.forEach(entry -> above.put(entry.points().first(), 0L));
+    }
+
+    @Override
+    public void ask(int partition, Leaderboards state, Leaderboard there) {
+        above.replaceAll((score, count) -> count + state.view().above(there, score));
+    }
+
+    @Override
+    public Step end() {
+        return end.apply(
+                entries.stream()
+                        .map(
+                                entry ->
+                                        new Entry(
+                                                above.get(entry.points().first()) + 1,
+                                                entry.user(),
+                                                entry.points()))
+                        .toList());
+    }
+}

@@ -1,0 +1,106 @@
+package io.windlass.features.leaderboard.spread;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.features.leaderboard.LeaderboardFeature;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.kernel.feature.contract.CalledGroup;
+import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.feature.contract.Seeds;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A leaderboard in three partitions has the ranks of one list of all members. */
+class SpreadRanksProperties {
+    private static final String BOARD = "/v1/leaderboards/{id}";
+    private static final Pattern ENTRY =
+            Pattern.compile("\"rank\":(\\d+),\"user\":\"(\\w+)\",\"score\":(-?\\d+)");
+    private static final int USERS = 40;
+
+    private final CalledGroup<Leaderboards> group = CalledGroup.of(new LeaderboardFeature(), 3);
+    private final Map<String, Long> scores = new TreeMap<>();
+
+    /** A member as answers show it. */
+    private record Shown(long rank, String user, long score) {}
+
+    @Seeds(30)
+    void ranksAreThoseOfOneList(long seed) {
+        Random random = new Random(seed);
+        call("POST /v1/leaderboards", "id", "chess", "operator", "set", "partition", "hash");
+        for (int step = 0; step < 150; step++) {
+            String user = "u" + random.nextInt(USERS);
+            long score = random.nextInt(12);
+            call("POST " + BOARD + "/scores", "id", "chess", "user", user, "score", score);
+            scores.put(user, score);
+            if (random.nextInt(10) == 0) {
+                check(user, random.nextInt(6));
+            }
+        }
+    }
+
+    /** Members with equal scores may stand in any order, the same in every answer. */
+    private void check(String user, int each) {
+        List<Shown> all = shown(call("GET " + BOARD, "id", "chess"));
+        assertEquals(scores.size(), all.size());
+        for (int i = 0; i < all.size(); i++) {
+            Shown one = all.get(i);
+            assertEquals(scores.get(one.user()), one.score());
+            assertEquals(rank(one.score()), one.rank(), one.user());
+            assertTrue(i == 0 || all.get(i - 1).score() >= one.score(), all::toString);
+        }
+        int place = all.stream().map(Shown::user).toList().indexOf(user);
+        List<Shown> near =
+                all.subList(Math.max(0, place - each), Math.min(all.size(), place + each + 1));
+        Object[] who = {"id", "chess", "user", user};
+        assertEquals(
+                near,
+                shown(call("GET " + BOARD + "/users/{user}/around", with(who, "n", "" + each))));
+        assertEquals(List.of(all.get(place)), shown(call("GET " + BOARD + "/users/{user}", who)));
+        List<Shown> view = new ArrayList<>(all.subList(0, Math.min(3, all.size())));
+        view.addAll(near);
+        assertEquals(
+                view,
+                shown(call("GET " + BOARD + "/view", with(who, "top", "3", "around", "" + each))));
+        List<String> friends = scores.keySet().stream().limit(5).toList();
+        List<Shown> among =
+                shown(call("POST " + BOARD + "/members", "id", "chess", "users", friends));
+        assertEquals(
+                friends.stream().map(scores::get).sorted(Comparator.reverseOrder()).toList(),
+                among.stream().map(Shown::score).toList());
+        assertEquals(1, among.get(0).rank());
+    }
+
+    private long rank(long score) {
+        return 1 + scores.values().stream().filter(other -> other > score).count();
+    }
+
+    private String call(String words, Object... fields) {
+        return JsonText.of(group.call(words, fields));
+    }
+
+    private static Object[] with(Object[] some, String... more) {
+        List<Object> all = new ArrayList<>(List.of(some));
+        all.addAll(List.of(more));
+        return all.toArray();
+    }
+
+    private static List<Shown> shown(String answer) {
+        List<Shown> entries = new ArrayList<>();
+        Matcher found = ENTRY.matcher(answer);
+        while (found.find()) {
+            entries.add(
+                    new Shown(
+                            Long.parseLong(found.group(1)),
+                            found.group(2),
+                            Long.parseLong(found.group(3))));
+        }
+        return entries;
+    }
+}
