@@ -23,14 +23,14 @@ class QueueMutantsTest {
                     new Planted(
                             "the id of a message is not kept",
                             new SourceMutant(
-                                    QUEUE + "Sent.java",
+                                    QUEUE + "topics/Sent.java",
                                     "id.ifPresent(one -> state.sentIds.put(",
                                     "id.filter(one -> false).ifPresent(one -> state.sentIds.put("),
                             "doubled"),
                     new Planted(
                             "messages of one request are taken for each other",
                             new SourceMutant(
-                                    QUEUE + "Sent.java",
+                                    QUEUE + "topics/Sent.java",
                                     "new Place(put.offset, moment.sequence(), part,",
                                     "new Place(put.offset, moment.sequence(), 0,"),
                             "doubled"),

@@ -1,5 +1,21 @@
 package io.windlass.features.queue;
 
+import io.windlass.features.queue.groups.Bury;
+import io.windlass.features.queue.groups.EndJoining;
+import io.windlass.features.queue.groups.ForgetLetters;
+import io.windlass.features.queue.groups.Leave;
+import io.windlass.features.queue.groups.RemoveGroup;
+import io.windlass.features.queue.state.ConsumerGroups;
+import io.windlass.features.queue.state.DeadLetter;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.Producer;
+import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.SentId;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.Deliver;
+import io.windlass.features.queue.topics.ForgetProducers;
+import io.windlass.features.queue.topics.ForgetSentIds;
+import io.windlass.features.queue.topics.Trim;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,7 +83,7 @@ final class QueueTimers {
         }
     }
 
-    private static Command<Topics> over(Readers readers, Group group) {
+    private static Command<Topics> over(ConsumerGroups readers, Group group) {
         if (group.state().phase() != Group.Phase.EMPTY) {
             return new EndJoining(group.id());
         }
@@ -77,7 +93,7 @@ final class QueueTimers {
     }
 
     private void groups() {
-        Readers readers = committed.readers;
+        ConsumerGroups readers = committed.readers;
         readers.byDeadline.between(0, nowNanos, MAX).stream()
                 .map(group -> over(readers, group))
                 .forEach(due::add);

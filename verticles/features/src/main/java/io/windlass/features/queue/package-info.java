@@ -1,10 +1,17 @@
 /**
- * Message queue: topics with partitions, whose messages are stored only in the log. A partition of
- * a topic is a {@code Lane} here, because "partition" already means the kernel's unit of rows and
- * log.
+ * Message queue: topics with partitions, whose messages are stored only in the log.
  *
  * <pre>
- *   topic --> lanes --> pages of places --> events of the log, each with batches of messages
+ *   external   the same HTTP API over topics in an external Kafka
+ *   http       endpoints: send, read, poll, dead letters
+ *   kafka      topics and groups as the Kafka port serves them
+ *   groups     consumer groups: join, rebalance, offsets, acknowledgements
+ *   topics     create, append, delay, trim; idempotent producers
+ *   state      the rows of both, and the assignor
+ *   batch      Kafka's record batch format
  * </pre>
+ *
+ * <p>Variables and comments call a {@code TopicPartition} a <em>lane</em>, because "partition" also
+ * means the kernel's unit of rows and log.
  */
 package io.windlass.features.queue;

@@ -3,6 +3,11 @@ package io.windlass.features.queue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.http.ReadMessage;
+import io.windlass.features.queue.kafka.KafkaBroker;
+import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Plan;

@@ -1,5 +1,7 @@
 package io.windlass.features.queue;
 
+import io.windlass.features.queue.http.LiveTopic;
+import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.JsonText;
@@ -11,23 +13,23 @@ import java.util.List;
 import java.util.Map;
 
 /** The queue as a program uses it by HTTP. */
-final class Shop {
+public final class Shop {
     private static final String TOPIC = "/v1/topics/{topic}";
     private static final String GROUP = "/v1/groups/{group}";
 
     private final CalledFeature<Topics> queue =
             new CalledFeature<>(new QueueFeature(Unpacker.NONE));
 
-    String put(String topic, Object... terms) {
+    public String put(String topic, Object... terms) {
         return call("PUT " + TOPIC, "topic", topic, terms);
     }
 
-    String remove(String topic) {
+    public String remove(String topic) {
         return queue.call("DELETE " + TOPIC, "topic", topic);
     }
 
     /** Sends one message, whose members are given by name and value. */
-    String send(String topic, Object... members) {
+    public String send(String topic, Object... members) {
         Map<String, Object> message = new HashMap<>();
         for (int i = 0; i < members.length; i += 2) {
             message.put((String) members[i], members[i + 1]);
@@ -35,11 +37,11 @@ final class Shop {
         return sendAll(topic, List.of(message));
     }
 
-    String sendAll(String topic, List<Map<String, Object>> messages) {
+    public String sendAll(String topic, List<Map<String, Object>> messages) {
         return queue.call("POST " + TOPIC + "/messages", "topic", topic, "messages", messages);
     }
 
-    String read(String topic, int partition, Object... how) {
+    public String read(String topic, int partition, Object... how) {
         return call(
                 "GET " + TOPIC + "/partitions/{partition}/messages",
                 "topic",
@@ -48,34 +50,34 @@ final class Shop {
     }
 
     /** Polls the topic {@code orders} as a member of the group {@code shipping}. */
-    String poll(String member, Object... how) {
+    public String poll(String member, Object... how) {
         Object[] all = join(new Object[] {"member", member, "topics", List.of("orders")}, how);
         return answer("poll", all);
     }
 
     /** Calls one of the requests of the group {@code shipping}. */
-    String answer(String what, Object... fields) {
+    public String answer(String what, Object... fields) {
         return call("POST " + GROUP + "/" + what, "group", "shipping", fields);
     }
 
-    String group() {
+    public String group() {
         return queue.call("GET " + GROUP, "group", "shipping");
     }
 
-    void seek(String offset) {
+    public void seek(String offset) {
         Map<String, Object> wanted = Map.of("topic", "orders", "partition", 0L, "offset", offset);
         answer("offsets", "offsets", List.of(wanted));
     }
 
     /** Lets time pass; questions see that by the newest event. */
-    void pass(Duration time) {
+    public void pass(Duration time) {
         queue.pass(time);
         put("clock");
         send("clock", "value", "tick");
     }
 
     /** The messages that a watcher of a topic receives; none if the watcher is refused. */
-    List<String> news(LiveTopic live) {
+    public List<String> news(LiveTopic live) {
         Answer answer = queue.live().ask(live.question());
         return answer instanceof Answer.Accepted
                 ? live.found().stream().map(one -> JsonText.of(Answer.done(one))).toList()
@@ -83,16 +85,16 @@ final class Shop {
     }
 
     /** The oldest event that the log has to keep. */
-    long needed() {
+    public long needed() {
         return new Topics(queue.live().tables().committed()).neededSince();
     }
 
-    Topics state() {
+    public Topics state() {
         return queue.live().decided();
     }
 
     /** Calls {@code PUT /v1/...} with fields by name and value. */
-    String call(String endpoint, String name, String value, Object... rest) {
+    public String call(String endpoint, String name, String value, Object... rest) {
         return queue.call(endpoint, join(new Object[] {name, value}, rest));
     }
 

@@ -1,6 +1,0 @@
-package io.windlass.features.queue;
-
-import io.windlass.kernel.record.RecordCommand;
-
-/** The commands of the queue. Numbers 0x0801 to 0x087F, never reused. */
-interface QueueCommand extends RecordCommand<Topics> {}

@@ -1,6 +1,0 @@
-package io.windlass.features.queue;
-
-import io.windlass.kernel.record.RecordEvent;
-
-/** The events of the queue. Numbers 0x0881 to 0x08FF, never reused. */
-interface QueueEvent extends RecordEvent<Topics> {}

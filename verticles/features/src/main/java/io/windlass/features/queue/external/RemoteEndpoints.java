@@ -1,0 +1,194 @@
+package io.windlass.features.queue.external;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.features.queue.groups.Redriven;
+import io.windlass.features.queue.http.GroupEndpoints;
+import io.windlass.features.queue.http.LetterEndpoints;
+import io.windlass.features.queue.http.LiveTopic;
+import io.windlass.features.queue.http.PollRequest;
+import io.windlass.features.queue.http.ReadLetters;
+import io.windlass.features.queue.http.ReadRequest;
+import io.windlass.features.queue.http.SendRequest;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.ListTopics;
+import io.windlass.features.queue.topics.PutTopic;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.RecordRequest;
+import io.windlass.kernel.spi.queue.RemoteBroker;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Serves the endpoints of the queue from a Kafka cluster. Paths, fields and answers stay the same.
+ */
+public final class RemoteEndpoints {
+    /**
+     * The tenant of the rows about Kafka's topics: they must not meet embedded topics of the same
+     * name.
+     */
+    private static final int MIRROR_TENANT = -1;
+
+    private final Remote remote;
+    private final Endpoint<Topics> embedded;
+
+    private RemoteEndpoints(Remote remote, Endpoint<Topics> embedded) {
+        this.remote = remote;
+        this.embedded = embedded;
+    }
+
+    /** The parts that serve one request. */
+    private record Backend(Remote remote, Logs logs, long nowNanos) {
+        RemoteTopics topics() {
+            return new RemoteTopics(remote, logs);
+        }
+
+        RemoteMessages messages() {
+            return new RemoteMessages(remote, logs);
+        }
+
+        RemoteGroups groups() {
+            return new RemoteGroups(remote, logs);
+        }
+    }
+
+    public static List<Endpoint<Topics>> of(RemoteBroker broker, List<Endpoint<Topics>> embedded) {
+        return embedded.stream()
+                .map(one -> new RemoteEndpoints(new Remote(broker), one).replacement())
+                .toList();
+    }
+
+    private Endpoint<Topics> replacement() {
+        String path = embedded.path();
+        return switch (embedded.method() + " " + path.substring(path.lastIndexOf('/') + 1)) {
+            case "PUT {topic}" -> runs(PutTopic.class, (in, put) -> in.topics().put(put));
+            case "GET {topic}" -> runs(Topic.Id.class, (in, id) -> in.topics().show(id));
+            case "DELETE {topic}" -> runs(Topic.Id.class, (in, id) -> in.topics().remove(id));
+            case "GET topics" -> runs(ListTopics.class, (in, list) -> in.topics().list(list));
+            case "GET partitions" -> runs(Topic.Id.class, (in, id) -> in.topics().partitions(id));
+            case "POST messages" ->
+                    runs(SendRequest.class, (in, send) -> in.messages().send(send, in.nowNanos));
+            case "GET messages" -> runs(ReadRequest.class, (in, read) -> in.messages().read(read));
+            case "GET dead-letters" ->
+                    runs(ReadLetters.Wanted.class, (in, page) -> in.messages().deadLetters(page));
+            case "POST poll" ->
+                    runs(PollRequest.class, (in, poll) -> in.groups().poll(poll, in.nowNanos));
+            case "POST ack" ->
+                    runs(
+                            GroupEndpoints.AckRequest.class,
+                            (in, ack) -> in.groups().acknowledge(ack.command()));
+            case "POST nack" ->
+                    runs(
+                            GroupEndpoints.NackRequest.class,
+                            (in, nack) -> in.groups().acknowledge(nack.command()));
+            case "POST offsets" ->
+                    runs(
+                            GroupEndpoints.OffsetsRequest.class,
+                            (in, seek) -> in.groups().seek(seek.command()));
+            case "GET {group}" -> runs(Group.Id.class, (in, id) -> in.groups().show(id));
+            case "POST redrive" -> redrive();
+            case "GET live" -> live();
+            default -> throw new Invariant("no way to serve " + path + " from Kafka");
+        };
+    }
+
+    private <R> Endpoint<Topics> runs(Class<R> type, BiFunction<Backend, R, Step<Topics>> first) {
+        RecordRequest<R> form = form(type);
+        Verb.Single<Topics> verb = (Verb.Single<Topics>) embedded.verb();
+        Verb.Reader<Plan<Topics>> reader =
+                mirrored(
+                        request ->
+                                count -> {
+                                    Logs logs = new Logs(MIRROR_TENANT, count);
+                                    return first.apply(
+                                            new Backend(remote, logs, request.timeNanos()),
+                                            form.read(request));
+                                });
+        return with(form, new Verb.Run<>(verb.result(), verb.successes(), reader));
+    }
+
+    private Endpoint<Topics> redrive() {
+        var form = form(LetterEndpoints.RedriveRequest.class);
+        return with(
+                form,
+                new Verb.Prepare<>(
+                        Redriven.RESULT,
+                        mirrored(request -> LetterEndpoints.redrive(form.read(request)))));
+    }
+
+    private Endpoint<Topics> live() {
+        var form = form(LiveTopic.Wanted.class);
+        Verb.Reader<Verb.Watching<Topics>> reader =
+                mirrored(request -> new RemoteLive(remote.broker(), form.read(request)).watching());
+        return with(
+                form, new Verb.Watch<>(((Verb.Watch<Topics>) embedded.verb()).messages(), reader));
+    }
+
+    /** Kafka knows no tenants, so only the default tenant may use its topics. */
+    private static <T> Verb.Reader<T> mirrored(Function<Request, T> reader) {
+        return request ->
+                request.tenant() == 0
+                        ? Read.good(reader.apply(new Mirrored(request)))
+                        : Read.bad(
+                                FieldType.INVALID_FIELD,
+                                "",
+                                "queue.backend=kafka serves only keys of tenant 0");
+    }
+
+    private <R> RecordRequest<R> form(Class<R> type) {
+        return RecordRequest.of(type, embedded.method(), embedded.path());
+    }
+
+    private Endpoint<Topics> with(RecordRequest<?> form, Verb<Topics> verb) {
+        return new Endpoint<>(
+                embedded.number(),
+                embedded.method(),
+                embedded.path(),
+                embedded.access(),
+                embedded.summary(),
+                form.fields(),
+                Optional.empty(),
+                verb,
+                embedded.bodyBytes());
+    }
+
+    /** A request with the tenant of the mirrors. */
+    private record Mirrored(Request request) implements Request {
+        @Override
+        public int tenant() {
+            return MIRROR_TENANT;
+        }
+
+        @Override
+        public long timeNanos() {
+            return request.timeNanos();
+        }
+
+        @Override
+        public <T> T get(Field<T> field) {
+            return request.get(field);
+        }
+
+        @Override
+        public <T> Optional<T> find(Field<T> field) {
+            return request.find(field);
+        }
+
+        @Override
+        public <T extends SharedTable> T shared(Class<T> type) {
+            return request.shared(type);
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package io.windlass.features.queue.external;
+
+import io.windlass.features.queue.groups.Acknowledge;
+import io.windlass.features.queue.groups.GroupPlans;
+import io.windlass.features.queue.groups.SetOffsets;
+import io.windlass.features.queue.http.GroupState;
+import io.windlass.features.queue.http.Poll;
+import io.windlass.features.queue.http.PollRequest;
+import io.windlass.features.queue.http.ShowGroup;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.Receipt;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.Broker.NamedPartition;
+import io.windlass.kernel.spi.queue.RemoteBroker.Session;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Consumer groups by HTTP over topics in Kafka. Members, receipts and dead letters are in the logs,
+ * so any node serves any member. Committed offsets are copied to Kafka.
+ */
+record RemoteGroups(Remote remote, Logs logs) {
+    Step<Topics> poll(PollRequest request, long nowNanos) {
+        Plan<Topics> poll = Poll.plan(request, new RemoteSource(remote, logs), nowNanos);
+        List<String> topics = request.sorted();
+        return new RemoteTopics(remote, logs)
+                .refresh(
+                        topics,
+                        () ->
+                                exported(
+                                        poll,
+                                        request.group(),
+                                        request.autoAck() ? topics : List.of()));
+    }
+
+    Step<Topics> acknowledge(Acknowledge all) {
+        return exported(
+                GroupPlans.acknowledge(all),
+                all.group(),
+                all.receipts().stream().map(Receipt::topic).toList());
+    }
+
+    Step<Topics> seek(SetOffsets all) {
+        List<String> topics =
+                all.offsets().stream().map(SetOffsets.Offset::topic).distinct().toList();
+        Step<Topics> seek =
+                remote.call(
+                        kafka ->
+                                exported(
+                                        GroupPlans.commit(resolved(kafka, all)),
+                                        all.group(),
+                                        topics));
+        return new RemoteTopics(remote, logs).refresh(topics, () -> seek);
+    }
+
+    private static SetOffsets resolved(Session kafka, SetOffsets all) {
+        var ends = Remote.ends(kafka, all.offsets().stream().map(SetOffsets.Offset::lane).toList());
+        var starts = kafka.offsets(List.copyOf(ends.keySet()), Broker.EARLIEST);
+        List<SetOffsets.Offset> offsets = new ArrayList<>();
+        for (SetOffsets.Offset one : all.offsets()) {
+            offsets.add(
+                    one.within(
+                            starts.getOrDefault(one.lane(), 0L),
+                            ends.getOrDefault(one.lane(), 0L)));
+        }
+        return SetOffsets.byOutsider(all.group(), offsets);
+    }
+
+    Step<Topics> show(Group.Id id) {
+        return gather(new ShowGroup(id), 0);
+    }
+
+    private Step<Topics> gather(ShowGroup show, int log) {
+        if (log < logs.count()) {
+            return new Plan.Ask<>(
+                    Map.of(log, show.question(log)), Plan.ifAccepted(() -> gather(show, log + 1)));
+        }
+        return show.answer()
+                .map(Plan.ifAccepted(() -> remote.call(kafka -> withEnds(kafka, show.state()))))
+                .orElseGet(() -> gather(show, 0));
+    }
+
+    private static Step<Topics> withEnds(Session kafka, GroupState state) {
+        var ends =
+                Remote.ends(
+                        kafka, state.partitions().stream().map(GroupState.Share::lane).toList());
+        List<GroupState.Share> shares = new ArrayList<>();
+        for (GroupState.Share one : state.partitions()) {
+            if (ends.containsKey(one.lane())) {
+                shares.add(
+                        GroupState.Share.of(
+                                one.lane(), one.committed(), ends.get(one.lane()), one.member()));
+            }
+        }
+        return Remote.done(new GroupState(state.members(), shares, state.rebalances()));
+    }
+
+    /** Runs a plan, then copies the group's offsets in some topics to Kafka. */
+    private Step<Topics> exported(Plan<Topics> plan, Group.Id group, List<String> topics) {
+        return Plan.after(
+                plan.begin(logs.count()),
+                answer -> {
+                    Step<Topics> done = new Plan.Done<>(answer);
+                    // The plan has taken effect, so a failed copy must not change its answer.
+                    return answer instanceof Answer.Accepted && !topics.isEmpty()
+                            ? Plan.after(export(group, Set.copyOf(topics)), copied -> done)
+                            : done;
+                });
+    }
+
+    private Step<Topics> export(Group.Id group, Set<String> topics) {
+        return logs.readAll(
+                rows -> rows.readers.committed(group),
+                found -> {
+                    Map<NamedPartition, Long> offsets = new HashMap<>();
+                    found.stream()
+                            .flatMap(List::stream)
+                            .filter(one -> topics.contains(one.lane().topic()))
+                            .forEach(one -> offsets.put(one.lane(), one.offset()));
+                    Step<Topics> done = new Plan.Done<>(Logs.DONE);
+                    return offsets.isEmpty()
+                            ? done
+                            : remote.call(
+                                    kafka -> {
+                                        kafka.commit(group.group(), offsets);
+                                        return done;
+                                    });
+                });
+    }
+}

@@ -1,0 +1,48 @@
+package io.windlass.features.queue.groups;
+
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.Receipt;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+
+/**
+ * Acknowledges messages positively (ack) or negatively (nack).
+ *
+ * @param isDone true for an ack, false to request redelivery
+ * @param delayNanos the delay before redelivery
+ * @param reason the consumer's reason for a nack; may be empty
+ */
+@Message(value = 0x0811, format = 2)
+public record Acknowledge(
+        Group.Id group, List<Receipt> receipts, boolean isDone, long delayNanos, String reason)
+        implements QueueCommand {
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        Group found = state.readers.group(group);
+        List<Receipt> valid =
+                receipts.stream()
+                        .distinct()
+                        .filter(
+                                one ->
+                                        one.progress(state, found)
+                                                .flatMap(
+                                                        known ->
+                                                                known.open(
+                                                                        one.offset(),
+                                                                        one.delivery()))
+                                                .isPresent())
+                        .toList();
+        Acknowledged event = new Acknowledged(this, valid);
+        return valid.isEmpty()
+                ? Outcome.answered(event.answer(state, moment))
+                : Outcome.logged(event);
+    }
+
+    Acknowledge with(List<Receipt> others) {
+        return new Acknowledge(group, others, isDone, delayNanos, reason);
+    }
+}

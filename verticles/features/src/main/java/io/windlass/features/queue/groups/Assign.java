@@ -1,0 +1,47 @@
+package io.windlass.features.queue.groups;
+
+import io.windlass.features.queue.batch.Bytes;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+import java.util.Optional;
+
+/** Stores the partition assignment that a group's leader has computed. */
+@Message(value = 0x0808, format = 2)
+public record Assign(Group.Id group, String member, int generation, List<Share> shares)
+        implements QueueCommand {
+    private static final int BYTES_MAX = 60_000;
+
+    /** The partitions of a member. */
+    public record Share(String member, Bytes assignment) {}
+
+    @Override
+    public int bytes() {
+        return 256 + shares.stream().mapToInt(share -> 256 + share.assignment.size()).sum();
+    }
+
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        Group found = state.readers.group(group);
+        Optional<QueueRejection> refusal =
+                MemberCheck.refusal(state.readers, found, member, generation);
+        if (refusal.isPresent()) {
+            return Outcome.refused(refusal.get());
+        }
+        if (shares.stream().anyMatch(share -> share.assignment.size() > BYTES_MAX)) {
+            return Outcome.refused(QueueRejection.GROUP_FULL);
+        }
+        boolean isWanted =
+                found.state().phase() == Group.Phase.SYNCING
+                        && found.state().leader().equals(member);
+        return isWanted
+                ? Outcome.logged(new Assigned(this))
+                : Outcome.answered(Answer.done(out -> {}));
+    }
+}

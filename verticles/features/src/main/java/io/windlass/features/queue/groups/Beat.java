@@ -1,0 +1,44 @@
+package io.windlass.features.queue.groups;
+
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.GroupMember;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+
+/**
+ * A member's heartbeat.
+ *
+ * @param generation the member's generation; negative to skip the check
+ */
+@Message(value = 0x0809, format = 2)
+public record Beat(Group.Id group, String member, int generation) implements QueueCommand {
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        Group found = state.readers.group(group);
+        Optional<GroupMember> known = state.readers.member(found, member);
+        if (known.isEmpty()) {
+            return Outcome.refused(QueueRejection.MEMBER_UNKNOWN);
+        }
+        if (known.get().isSeenLongAgo(moment.timeNanos())) {
+            return Outcome.logged(new Seen(this));
+        }
+        return Outcome.answered(answer(state));
+    }
+
+    /** Returns success, or the error that makes the member rejoin. */
+    Answer answer(Topics state) {
+        Group found = state.readers.group(group);
+        if (generation < 0) {
+            return Answer.done(out -> {});
+        }
+        return MemberCheck.refusal(state.readers, found, member, generation)
+                .map(Answer::rejected)
+                .orElseGet(() -> Answer.done(out -> {}));
+    }
+}

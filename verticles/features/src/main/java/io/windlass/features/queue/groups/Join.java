@@ -1,0 +1,130 @@
+package io.windlass.features.queue.groups;
+
+import io.windlass.features.queue.batch.Bytes;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.GroupMember;
+import io.windlass.features.queue.state.Protocols;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Joins or rejoins a group.
+ *
+ * @param isNew whether the member id may be unknown to the group
+ * @param sharing Kafka's protocol type; empty for an HTTP member
+ */
+@Message(value = 0x0807, format = 2)
+public record Join(
+        Group.Id group,
+        String member,
+        boolean isNew,
+        String client,
+        GroupMember.Times times,
+        String sharing,
+        List<GroupMember.Protocol> protocols)
+        implements QueueCommand {
+    private static final int MEMBERS_MAX = 200;
+    private static final int PROTOCOLS_MAX = 10;
+    private static final int BYTES_MAX = 32_768;
+    private static final int NAME_BYTES_MAX = 256;
+
+    boolean isByHttp() {
+        return sharing.isEmpty();
+    }
+
+    @Override
+    public int bytes() {
+        return BYTES_MAX;
+    }
+
+    @Override
+    public boolean isOpening() {
+        return true;
+    }
+
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        Group found = state.readers.group(group);
+        Optional<GroupMember> before = state.readers.member(found, member);
+        if (before.isEmpty() && !isNew) {
+            return Outcome.refused(QueueRejection.MEMBER_UNKNOWN);
+        }
+        if (isTooLarge() || (before.isEmpty() && found.members().size() >= MEMBERS_MAX)) {
+            return Outcome.refused(QueueRejection.GROUP_FULL);
+        }
+        if (!fits(state, found)) {
+            return Outcome.refused(QueueRejection.PROTOCOL_DIFFERS);
+        }
+        return before.isPresent() && isKnown(found, before.get(), state)
+                ? Outcome.answered(Answer.done(out -> out.text("member", member)))
+                : Outcome.logged(new Joined(this));
+    }
+
+    private boolean isTooLarge() {
+        return member.isEmpty()
+                || Stream.of(member, client, sharing).anyMatch(Join::isLong)
+                || protocols.isEmpty()
+                || protocols.size() > PROTOCOLS_MAX
+                || protocols.stream()
+                                .mapToInt(one -> one.name().length() * 3 + one.metadata().size())
+                                .sum()
+                        > BYTES_MAX;
+    }
+
+    /** Names are limited so that a group's row can list all its members. */
+    private static boolean isLong(String name) {
+        return name.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX;
+    }
+
+    /** Whether the member shares a protocol type and an assignment strategy with the others. */
+    private boolean fits(Topics state, Group found) {
+        List<GroupMember> others =
+                state.readers
+                        .members(found)
+                        .filter(one -> !one.isByHttp() && !one.id().member().equals(member))
+                        .toList();
+        GroupMember own = made(found, 0, 0);
+        return isByHttp()
+                || others.isEmpty()
+                || (found.state().type().equals(sharing)
+                        && Protocols.common(Stream.concat(Stream.of(own), others.stream()).toList())
+                                .isPresent());
+    }
+
+    /** Whether this rejoin needs no rebalance. A leader requests one by rejoining. */
+    private boolean isKnown(Group found, GroupMember before, Topics state) {
+        boolean isSame = before.protocols().equals(protocols);
+        if (isByHttp()) {
+            return isSame && found.isShared(state);
+        }
+        int generation = found.state().generation();
+        return isSame
+                && found.state().phase() != Group.Phase.JOINING
+                && before.generation() == generation
+                && (found.state().phase() == Group.Phase.SYNCING
+                        || !found.state().leader().equals(member));
+    }
+
+    /** The member as it joins the next generation. */
+    GroupMember made(Group found, int generation, long timeNanos) {
+        long patience = isByHttp() ? 0 : times.rebalanceNanos();
+        return new GroupMember(
+                new GroupMember.Id(found.number(), member),
+                client,
+                isByHttp(),
+                times,
+                generation,
+                protocols,
+                Bytes.NONE,
+                timeNanos + times.sessionNanos() + patience);
+    }
+}

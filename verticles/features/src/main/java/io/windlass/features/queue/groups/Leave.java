@@ -1,0 +1,35 @@
+package io.windlass.features.queue.groups;
+
+import io.windlass.features.queue.state.ConsumerGroups;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+
+/** Removes members from a group, on request or after a session timeout. */
+@Message(value = 0x080A, format = 2)
+public record Leave(Group.Id group, List<String> members, boolean isForSilence)
+        implements QueueCommand {
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        Group found = state.readers.group(group);
+        List<String> gone =
+                members.stream()
+                        .distinct()
+                        .filter(id -> isGone(state.readers, found, id, moment))
+                        .toList();
+        return gone.isEmpty()
+                ? Outcome.refused(QueueRejection.MEMBER_UNKNOWN)
+                : Outcome.logged(new Left(this, gone));
+    }
+
+    private boolean isGone(ConsumerGroups readers, Group found, String id, Moment moment) {
+        return readers.member(found, id)
+                .filter(one -> !isForSilence || one.endsAtNanos() <= moment.timeNanos())
+                .isPresent();
+    }
+}

@@ -1,0 +1,46 @@
+package io.windlass.features.queue.groups;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Deletes an empty group.
+ *
+ * @param progress its progress rows, which are deleted too
+ * @param isForSilence whether the node is expiring an idle group
+ */
+@Message(value = 0x080D, format = 2)
+public record RemoveGroup(Group.Id group, List<Progress.Id> progress, boolean isForSilence)
+        implements QueueCommand {
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        Optional<Group> found = state.readers.groups.find(group);
+        if (found.isEmpty()) {
+            return Outcome.refused(QueueRejection.GROUP_NOT_FOUND);
+        }
+        if (isForSilence && found.get().state().deadlineAtNanos() > moment.timeNanos()) {
+            return Outcome.answered(Answer.done(out -> {}));
+        }
+        return found.get().members().isEmpty()
+                ? Outcome.logged(new GroupRemoved(this, own(state, found.get())))
+                : Outcome.refused(QueueRejection.GROUP_HAS_MEMBERS);
+    }
+
+    private List<Progress.Id> own(Topics state, Group found) {
+        Id128 code = found.id().code();
+        return progress.stream()
+                .filter(id -> id.group().equals(code) && state.readers.progress.contains(id))
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,92 @@
+package io.windlass.features.queue.groups;
+
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.TopicPartition;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.spi.queue.Broker;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Commits or resets a group's offsets.
+ *
+ * @param member the committing member; empty for a commit from outside the group
+ */
+@Message(value = 0x080C, format = 2)
+public record SetOffsets(Group.Id group, String member, int generation, List<Offset> offsets)
+        implements QueueCommand {
+    /** The offset that stands for the next new message. */
+    public static final long LATEST = -1;
+
+    /** The offset that stands for the oldest message. */
+    public static final long EARLIEST = -2;
+
+    /** The generation of a commit that the group's coordinator, another log, has accepted. */
+    static final int ACCEPTED = -2;
+
+    private static final int NOTE_CHARS_MAX = 4_096;
+
+    /**
+     * An offset in a partition.
+     *
+     * @param note consumer-defined metadata, returned with the offset
+     */
+    public record Offset(String topic, int partition, long offset, String note) {
+        public Broker.NamedPartition lane() {
+            return new Broker.NamedPartition(topic, partition);
+        }
+
+        /** A copy with a number in place of earliest or latest. */
+        public Offset within(long start, long end) {
+            long number = offset == EARLIEST ? start : offset;
+            return new Offset(topic, partition, offset == LATEST ? end : number, note);
+        }
+
+        /** The reason why the log of its topic refuses it. */
+        Optional<QueueRejection> refusal(Topics state, int tenant) {
+            if (note.length() > NOTE_CHARS_MAX) {
+                return Optional.of(QueueRejection.NOTE_TOO_LARGE);
+            }
+            if (!state.topics.contains(new Topic.Id(tenant, topic))) {
+                return Optional.of(QueueRejection.TOPIC_NOT_FOUND);
+            }
+            return state.lane(tenant, lane()).isEmpty()
+                    ? Optional.of(QueueRejection.PARTITION_NOT_FOUND)
+                    : Optional.empty();
+        }
+    }
+
+    /** The commit of a client that is no member of the group. */
+    public static SetOffsets byOutsider(Group.Id group, List<Offset> offsets) {
+        return new SetOffsets(group, "", -1, offsets);
+    }
+
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        Group found = state.readers.group(group);
+        Optional<QueueRejection> refusal =
+                MemberCheck.commitRefusal(state.readers, found, member, generation);
+        if (refusal.isPresent()) {
+            return Outcome.refused(refusal.get());
+        }
+        List<Progress> all = new ArrayList<>();
+        for (Offset offset : offsets) {
+            Optional<QueueRejection> wrong = offset.refusal(state, group.tenant());
+            if (wrong.isPresent()) {
+                return Outcome.refused(wrong.get());
+            }
+            TopicPartition lane = state.lane(group.tenant(), offset.lane()).orElseThrow();
+            long number = offset.within(lane.start(), lane.end()).offset;
+            all.add(state.readers.progress(found, lane).from(number, offset.note));
+        }
+        return Outcome.logged(new OffsetsSet(this, all));
+    }
+}

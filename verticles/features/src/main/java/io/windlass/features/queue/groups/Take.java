@@ -1,0 +1,68 @@
+package io.windlass.features.queue.groups;
+
+import io.windlass.features.queue.state.Assignment;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.Portion;
+import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.TopicPartition;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Claims messages that a member has already read, unless another member has claimed them meanwhile.
+ *
+ * @param member empty if another log coordinates the group and has confirmed the assignment
+ * @param visibleNanos after which time others get them unless they are acknowledged; 0 if they are
+ *     at once
+ */
+@Message(value = 0x0810, format = 2)
+public record Take(Group.Id group, String member, List<Portion> portions, long visibleNanos)
+        implements QueueCommand {
+
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        Group found = state.readers.group(group);
+        boolean isFree =
+                (member.isEmpty() || isAssigned(state, found))
+                        && portions.stream().allMatch(one -> isOpen(state, found, one));
+        return isFree
+                ? Outcome.logged(new Taken(this))
+                : Outcome.refused(QueueRejection.TAKEN_MEANWHILE);
+    }
+
+    private boolean isAssigned(Topics state, Group found) {
+        Assignment own =
+                state.readers
+                        .member(found, member)
+                        .map(one -> Assignment.assigned(one.assignment()))
+                        .orElse(Assignment.NONE);
+        return found.state().phase() == Group.Phase.STABLE
+                && portions.stream()
+                        .allMatch(one -> own.contains(one.topic(), one.lane().partition()));
+    }
+
+    private static boolean isOpen(Topics state, Group found, Portion portion) {
+        Optional<TopicPartition> lane = portion.find(state, found.id());
+        if (lane.isEmpty()) {
+            return false;
+        }
+        Progress progress = state.readers.progress(found, lane.get());
+        return portion.isNew()
+                ? portion.from() == progress.next()
+                : progress.open(portion.from(), portion.deliveries())
+                        .filter(span -> portion.to() <= span.to())
+                        .isPresent();
+    }
+
+    /** Returns only a count, because the poll already has the messages. */
+    Answer answer() {
+        return Answer.done(out -> out.number("portions", portions.size()));
+    }
+}

@@ -1,0 +1,20 @@
+package io.windlass.features.queue.http;
+
+import io.windlass.kernel.record.StoredCode;
+
+/** The encoding of binary keys and values. */
+enum Encoding implements StoredCode {
+    /** RFC 4648, section 4. */
+    BASE64(1);
+
+    private final int code;
+
+    Encoding(int code) {
+        this.code = code;
+    }
+
+    @Override
+    public int code() {
+        return code;
+    }
+}

@@ -1,0 +1,150 @@
+package io.windlass.features.queue.http;
+
+import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.state.BatchLocation;
+import io.windlass.features.queue.state.DeliverableRange;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.TopicPartition;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.Sent;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.KeyedValue;
+import io.windlass.kernel.spi.queue.Unpacker;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Reads the messages of a poll from the logs. */
+record LogSource(Unpacker unpacker) implements PollSource {
+    @Override
+    public Plan.Step<Topics> collect(
+            Assignment assignment,
+            int log,
+            Handout handout,
+            Function<Answer, Plan.Step<Topics>> then) {
+        Question<Topics> question =
+                (rows, now) -> {
+                    List<DeliverableRange> all = reaches(rows, assignment, log, now);
+                    // The oldest message comes first, so that a busy lane does not starve the
+                    // others.
+                    all.sort(
+                            DeliverableRange.BY_DUE_TIME.thenComparingLong(
+                                    one -> arrival(rows, one)));
+                    return next(rows, all.iterator(), handout);
+                };
+        return new Plan.Ask<>(Map.of(log, question), then);
+    }
+
+    private static long arrival(Topics rows, DeliverableRange reach) {
+        return rows.place(rows.lane(reach.lane()).orElseThrow(), reach.from()).sequence();
+    }
+
+    private static List<DeliverableRange> reaches(
+            Topics rows, Assignment assignment, int log, Moment now) {
+        long time = Math.max(assignment.nowNanos(), now.timeNanos());
+        List<DeliverableRange> all = new ArrayList<>();
+        for (Broker.NamedPartition name : assignment.lanes().get(log)) {
+            Optional<TopicPartition> lane = rows.lane(assignment.group().id().tenant(), name);
+            if (lane.isPresent()) {
+                Progress progress = rows.readers.progress(assignment.group(), lane.get());
+                all.addAll(DeliverableRange.of(name.topic(), progress, lane.get().end(), time));
+            }
+        }
+        return all;
+    }
+
+    private Finding<Topics> next(Topics rows, Iterator<DeliverableRange> rest, Handout handout) {
+        if (!rest.hasNext()) {
+            return new Finding.Found<>(Logs.DONE);
+        }
+        DeliverableRange reach = rest.next();
+        return read(rows, reach, reach.from(), rest, handout);
+    }
+
+    private Finding<Topics> read(
+            Topics rows,
+            DeliverableRange reach,
+            long offset,
+            Iterator<DeliverableRange> rest,
+            Handout handout) {
+        // The lane may have been trimmed or removed while an earlier batch was read.
+        Optional<TopicPartition> lane =
+                rows.lane(reach.lane()).filter(one -> one.start() <= offset);
+        if (handout.room() == 0 || lane.isEmpty()) {
+            return new Finding.Found<>(Logs.DONE);
+        }
+        BatchLocation place = rows.place(lane.get(), offset);
+        return new Finding.Logged<>(
+                place.sequence(),
+                (later, event, moment) -> {
+                    Batch batch = Sent.batchAt(place, event);
+                    List<KeyedValue> contents =
+                            batch.messages(unpacker).stream()
+                                    .skip(offset - place.offset())
+                                    .toList();
+                    long next =
+                            handout.offer(reach, offset, contents, place.offset() + batch.count());
+                    return next < reach.to()
+                            ? read(later, reach, next, rest, handout)
+                            : next(later, rest, handout);
+                });
+    }
+
+    @Override
+    public Plan.Step<Topics> await(
+            Assignment assignment, long waitNanos, Function<Boolean, Plan.Step<Topics>> then) {
+        Map<Integer, Wait> waits = new TreeMap<>();
+        assignment
+                .lanes()
+                .keySet()
+                .forEach(log -> waits.put(log, new Wait(assignment, log, waitNanos)));
+        return new Plan.Ask<>(
+                new TreeMap<>(waits),
+                Plan.ifAccepted(
+                        () -> then.apply(waits.values().stream().noneMatch(one -> one.hasNews))));
+    }
+
+    /** Waits in one log for a message, or for a rebalance of the group. */
+    private static final class Wait implements Question<Topics> {
+        private final Assignment assignment;
+        private final int log;
+        private final long waitNanos;
+        private boolean hasNews;
+
+        Wait(Assignment assignment, int log, long waitNanos) {
+            this.assignment = assignment;
+            this.log = log;
+            this.waitNanos = waitNanos;
+        }
+
+        @Override
+        public Finding<Topics> ask(Topics rows, Moment now) {
+            Group group = rows.readers.group(assignment.group().id());
+            boolean isRebalanced =
+                    !group.members().isEmpty() && !group.state().equals(assignment.group().state());
+            hasNews = isRebalanced || !reaches(rows, assignment, log, now).isEmpty();
+            if (hasNews) {
+                return new Finding.Found<>(Logs.DONE);
+            }
+            List<TopicPartition.Id> lanes =
+                    assignment.lanes().get(log).stream()
+                            .flatMap(name -> rows.lane(group.id().tenant(), name).stream())
+                            .map(TopicPartition::id)
+                            .toList();
+            Finding.News rebalance = rows.readers.arrivals.in(List.of(group.number()));
+            return new Finding.Awaited<>(
+                    rows.arrivals.in(lanes).or(rebalance), waitNanos, Logs.DONE);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.windlass.features.queue.http;
+
+import io.windlass.base.wire.Hashes;
+import io.windlass.features.queue.batch.Murmur2;
+import io.windlass.features.queue.state.BatchLocation;
+import io.windlass.features.queue.state.Topic;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.spi.queue.KeyedValue;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** A message as a client sends it by HTTP. */
+public record NewMessage(
+        @Property(
+                        value = "Messages with the same key go to the same partition.",
+                        example = "anna",
+                        type = LongText.class)
+                Optional<String> key,
+        @Property(value = "The message.", example = "paid", type = LongText.class)
+                Optional<String> value,
+        @Property(value = "Texts by name.", example = "{\"a\":\"b\"}", type = Headers.Type.class)
+                Optional<Headers> headers,
+        @Property(
+                        value = "The partition; the key chooses one without it.",
+                        example = "2",
+                        max = Topic.PARTITIONS_MAX - 1)
+                Optional<Integer> partition,
+        @Property(
+                        value = "When readers get it, and not before; at once without it.",
+                        example = "2027-03-01T12:00:00.000000000Z")
+                Optional<Long> deliverAtNanos,
+        @Property(
+                        value = "A name for the message: sent again, it changes nothing.",
+                        example = "m-1")
+                Optional<String> messageId,
+        @Property("Says that key and value are bytes in this form.") Optional<Encoding> encoding) {
+
+    /**
+     * Whether the message needs its own batch, because it is deduplicated or delayed individually.
+     */
+    public boolean isAlone() {
+        return messageId.isPresent() || deliverAtNanos.isPresent();
+    }
+
+    /**
+     * Decodes the content of the message.
+     *
+     * @param name of the message in the request, for errors
+     * @param nowNanos when the request came
+     */
+    Read<KeyedValue> content(String name, long nowNanos) {
+        long time = Math.max(nowNanos, deliverAtNanos.orElse(0L)) / BatchLocation.NANOS_PER_MILLI;
+        return bytes(name + "/key", key)
+                .then(
+                        keyBytes ->
+                                bytes(name + "/value", value)
+                                        .then(
+                                                valueBytes ->
+                                                        Read.good(
+                                                                new KeyedValue(
+                                                                        time,
+                                                                        keyBytes,
+                                                                        valueBytes,
+                                                                        keptHeaders()))));
+    }
+
+    /** Its partition. Messages without a key that come in the same request share one. */
+    public int partitionOf(KeyedValue content, int partitions, long nowNanos) {
+        return partition
+                .or(() -> content.key().map(bytes -> Murmur2.partition(bytes, partitions)))
+                .orElseGet(() -> (int) Long.remainderUnsigned(Hashes.mix(nowNanos), partitions));
+    }
+
+    private Read<Optional<ByteBuffer>> bytes(String name, Optional<String> text) {
+        return text.isEmpty()
+                ? Read.good(Optional.empty())
+                : LongText.bytes(name, text.get(), encoding.isPresent())
+                        .then(bytes -> Read.good(Optional.of(ByteBuffer.wrap(bytes))));
+    }
+
+    private List<KeyedValue.Header> keptHeaders() {
+        return headers.orElse(Headers.NONE).texts().entrySet().stream()
+                .map(
+                        header ->
+                                new KeyedValue.Header(
+                                        header.getKey(),
+                                        Optional.of(
+                                                StandardCharsets.UTF_8.encode(header.getValue()))))
+                .toList();
+    }
+}

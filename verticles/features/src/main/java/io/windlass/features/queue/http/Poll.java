@@ -1,0 +1,202 @@
+package io.windlass.features.queue.http;
+
+import io.windlass.base.wire.Hashes;
+import io.windlass.features.queue.groups.Beat;
+import io.windlass.features.queue.groups.Join;
+import io.windlass.features.queue.groups.Take;
+import io.windlass.features.queue.state.Assignment;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.GroupMember;
+import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Rejected;
+import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.spi.queue.Broker;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Gives messages to a member by HTTP. A round has these steps:
+ *
+ * <ol>
+ *   <li>The coordinator tells the member's lanes, after a join or a heartbeat if one is due.
+ *   <li>Each log with such lanes offers messages, and a {@link Take} claims them.
+ *   <li>Without messages the poll waits, and the next round begins.
+ * </ol>
+ */
+public final class Poll {
+    /** The interval at which a waiting poll checks for messages that have become visible again. */
+    private static final long SLICE_NANOS = 1_000_000_000L;
+
+    /** Ends a poll whose messages other requests keep taking first. */
+    private static final int ROUNDS_MAX = 1_000;
+
+    private final PollRequest request;
+    private final PollSource source;
+    private final Logs logs;
+    private final int coordinator;
+    private final Handout handout;
+    private List<Broker.NamedPartition> own = List.of();
+    private long nowNanos;
+    private long waitNanos;
+    private int rounds;
+    private boolean hasJoined;
+    private boolean hasBeaten;
+    private boolean hasOffered;
+
+    /** The group and the member, as the coordinator has them. */
+    private record Standing(Group group, Optional<GroupMember> member, boolean isShared) {}
+
+    private Poll(PollRequest request, PollSource source, int logCount, long nowNanos) {
+        this.request = request;
+        this.source = source;
+        this.logs = new Logs(request.group().tenant(), logCount);
+        this.coordinator = logs.of(request.group().group());
+        this.handout = new Handout(request);
+        this.nowNanos = nowNanos;
+        this.waitNanos = request.waitNanos();
+    }
+
+    public static Plan<Topics> plan(PollRequest request, PollSource source, long nowNanos) {
+        return count -> new Poll(request, source, count, nowNanos).round();
+    }
+
+    private Plan.Step<Topics> round() {
+        if (++rounds > ROUNDS_MAX) {
+            return done();
+        }
+        List<String> remote =
+                request.sorted().stream().filter(topic -> logs.of(topic) != coordinator).toList();
+        return logs.lookUp(
+                remote,
+                topic -> topic,
+                (rows, topic) -> rows.topics.find(new Topic.Id(logs.tenant(), topic)),
+                this::askCoordinator);
+    }
+
+    private Plan.Step<Topics> askCoordinator(List<Optional<Topic>> remote) {
+        Map<String, Integer> sizes = new TreeMap<>();
+        remote.stream()
+                .flatMap(Optional::stream)
+                .forEach(topic -> sizes.put(topic.id().topic(), topic.terms().partitions()));
+        return logs.lookUp(
+                List.of(request.group()),
+                Group.Id::group,
+                (rows, id) -> {
+                    Group group = rows.readers.group(id);
+                    return new Standing(
+                            group,
+                            rows.readers.member(group, request.member()),
+                            group.isShared(rows));
+                },
+                found -> attend(found.get(0), request.join(sizes)));
+    }
+
+    private Plan.Step<Topics> attend(Standing standing, Join join) {
+        if (hasJoined && standing.member.filter(one -> !request.isLike(one)).isPresent()) {
+            return new Plan.Done<>(Answer.rejected(QueueRejection.MEMBER_DOUBLED));
+        }
+        Optional<GroupMember> member =
+                standing.member.filter(one -> one.protocols().equals(join.protocols()));
+        if (member.isEmpty() || !standing.isShared) {
+            hasJoined = true;
+            return new Plan.Submit<>(coordinator, join, Plan.ifAccepted(this::round));
+        }
+        // Once only: the clock of this node may be ahead of the coordinator's.
+        if (!hasBeaten && member.get().isSeenLongAgo(nowNanos)) {
+            hasBeaten = true;
+            Beat beat = new Beat(request.group(), request.member(), -1);
+            return new Plan.Submit<>(
+                    coordinator, beat, answer -> unlessFailed(answer, this::round));
+        }
+        boolean isStable = standing.group.state().phase() == Group.Phase.STABLE;
+        own = isStable ? Assignment.assigned(member.get().assignment()).all() : List.of();
+        Map<Integer, List<Broker.NamedPartition>> lanes =
+                logs.split(own, Broker.NamedPartition::topic);
+        List<Integer> order = new ArrayList<>(lanes.keySet());
+        // Polls begin with different logs, so that a busy one does not starve the others.
+        Collections.rotate(order, (int) Hashes.mix(nowNanos));
+        lanes.putIfAbsent(coordinator, List.of());
+        hasOffered = false;
+        return collect(
+                new PollSource.Assignment(standing.group, lanes, nowNanos), order.iterator());
+    }
+
+    private Plan.Step<Topics> collect(PollSource.Assignment assignment, Iterator<Integer> rest) {
+        if (!rest.hasNext() || handout.room() == 0) {
+            return endRound(assignment);
+        }
+        int log = rest.next();
+        Supplier<Plan.Step<Topics>> take = () -> take(log, () -> collect(assignment, rest));
+        return source.collect(assignment, log, handout, answer -> unlessFailed(answer, take));
+    }
+
+    private Plan.Step<Topics> take(int log, Supplier<Plan.Step<Topics>> then) {
+        Optional<Take> take = handout.take(log == coordinator ? request.member() : "");
+        if (take.isEmpty()) {
+            return then.get();
+        }
+        hasOffered = true;
+        return new Plan.Submit<>(
+                log,
+                take.get(),
+                answer -> {
+                    handout.settle(answer instanceof Answer.Accepted);
+                    return unlessFailed(answer, then);
+                });
+    }
+
+    private Plan.Step<Topics> endRound(PollSource.Assignment assignment) {
+        if (!handout.messages().isEmpty()) {
+            return done();
+        }
+        if (hasOffered) {
+            return round();
+        }
+        if (waitNanos <= 0) {
+            return done();
+        }
+        long sliceNanos = Math.min(waitNanos, SLICE_NANOS);
+        return source.await(
+                assignment,
+                sliceNanos,
+                hasPassed -> {
+                    if (hasPassed) {
+                        nowNanos += sliceNanos;
+                        waitNanos -= sliceNanos;
+                    }
+                    hasBeaten = false;
+                    return round();
+                });
+    }
+
+    /**
+     * Continues after a success, and after a command that came too late. After a failure the member
+     * still gets the messages that it has taken.
+     */
+    private Plan.Step<Topics> unlessFailed(Answer answer, Supplier<Plan.Step<Topics>> next) {
+        boolean isLate =
+                answer instanceof Rejected rejected
+                        && rejected.rejection().retry() == Rejection.Retry.SAME_ID;
+        if (isLate || answer instanceof Answer.Accepted) {
+            return next.get();
+        }
+        return handout.messages().isEmpty() ? new Plan.Done<>(answer) : done();
+    }
+
+    private Plan.Step<Topics> done() {
+        List<Polled.Owned> assignment =
+                own.stream().map(lane -> new Polled.Owned(lane.topic(), lane.partition())).toList();
+        return new Plan.Done<>(Answer.done(new Polled(handout.messages(), assignment)));
+    }
+}

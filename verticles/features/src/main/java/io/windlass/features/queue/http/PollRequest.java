@@ -1,0 +1,74 @@
+package io.windlass.features.queue.http;
+
+import io.windlass.features.queue.groups.Join;
+import io.windlass.features.queue.state.Assignment;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.GroupMember;
+import io.windlass.features.queue.state.TopicSizes;
+import io.windlass.kernel.record.Property;
+import java.util.List;
+import java.util.Map;
+
+/** A member's request for messages. */
+public record PollRequest(
+        Group.Id group,
+        @Property(value = "The member, as it calls itself.", example = "m1") String member,
+        @Property(value = "The topics that it reads.", example = "orders", min = 1, max = 100)
+                List<String> topics,
+        @Property(
+                        value = "The most messages; fewer come if they are large.",
+                        example = "100",
+                        min = 1,
+                        max = 1_000,
+                        defaultValue = "100")
+                int limit,
+        @Property(
+                        value = "The milliseconds for which an empty answer waits for a message.",
+                        example = "1000",
+                        max = 30_000,
+                        defaultValue = "0")
+                int waitMs,
+        @Property(
+                        value =
+                                "The seconds after which a message is handed out again unless it is"
+                                        + " acknowledged.",
+                        example = "30",
+                        min = 1,
+                        max = 43_200,
+                        defaultValue = "30")
+                int visibleSeconds,
+        @Property(
+                        value =
+                                "Whether messages are done when they are handed out: each comes at"
+                                        + " most once then.",
+                        defaultValue = "false")
+                boolean autoAck) {
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
+
+    /** The session timeout of HTTP members. */
+    private static final GroupMember.Times TIMES = new GroupMember.Times(10 * NANOS_PER_SECOND, 0);
+
+    long waitNanos() {
+        return waitMs * NANOS_PER_MILLI;
+    }
+
+    long visibleNanos() {
+        return autoAck ? 0 : visibleSeconds * NANOS_PER_SECOND;
+    }
+
+    /** The command that makes it a member; see {@link TopicSizes} for {@code sizes}. */
+    Join join(Map<String, Integer> sizes) {
+        return new Join(
+                group, member, true, member, TIMES, "", TopicSizes.protocols(sorted(), sizes));
+    }
+
+    public List<String> sorted() {
+        return topics.stream().distinct().sorted().toList();
+    }
+
+    /** Whether {@code known} is an HTTP member subscribed to exactly these topics. */
+    boolean isLike(GroupMember known) {
+        return known.isByHttp() && Assignment.topics(known.metadata("")).equals(sorted());
+    }
+}

@@ -1,0 +1,34 @@
+package io.windlass.features.queue.http;
+
+import io.windlass.kernel.field.Glossary;
+
+/** The OpenAPI descriptions of the queue's request and response fields. */
+public final class QueueGlossary {
+    public static final Glossary GLOSSARY =
+            Glossary.of(
+                    """
+                    counted: The number of receipts that were known.
+                    crc: The CRC-32C of the value.
+                    encoding: The way in which the value is written, if it is no text.
+                    end_offset: The offset that the next new message will get.
+                    expired: The number of receipts that came too late; their messages come again.
+                    headers: The headers, texts by name.
+                    key: The key; messages with the same key are in the same partition, in order.
+                    messages: The messages in the order of their offsets.
+                    next_offset: The offset to read from for the next page.
+                    offset: The number of the message in its partition.
+                    offsets: The offsets that the group reads from.
+                    partition: The number of the partition, from 0.
+                    partitions: The number of partitions.
+                    redriven: The number of dead letters that are handed out again.
+                    retention_bytes: The bytes that each partition keeps; null for no limit.
+                    retention_hours: The hours for which messages are kept.
+                    size: The length of the value in bytes.
+                    time: The time when the message was taken.
+                    topic: The name of the topic.
+                    topics: The topics.
+                    value: The content of the message.
+                    """);
+
+    private QueueGlossary() {}
+}

@@ -1,0 +1,78 @@
+package io.windlass.features.queue.http;
+
+import io.windlass.base.wire.Hashes;
+import io.windlass.features.queue.state.BatchLocation;
+import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.spi.queue.KeyedValue;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A message as clients of HTTP get it. */
+public record ReadMessage(
+        @Property(value = "Its partition.", example = "2") int partition,
+        @Property(value = "Its place there.", example = "17") long offset,
+        @Property(
+                        name = "time",
+                        value = "When it was sent, as its producer says.",
+                        example = "2026-11-22T09:00:00.000000000Z")
+                long sentAtNanos,
+        @Property(value = "Its key.", example = "anna", type = LongText.class) Optional<String> key,
+        @Property(value = "The message.", example = "paid", type = LongText.class)
+                Optional<String> value,
+        @Property(value = "Texts by name.", example = "{\"a\":\"b\"}", type = Headers.Type.class)
+                Headers headers,
+        @Property(value = "The bytes of the value.", example = "4") int size,
+        @Property(value = "CRC-32C of these bytes.", example = "1234") long crc,
+        @Property(value = "The form of key and value, if they are no texts.", omitted = true)
+                Optional<Encoding> encoding)
+        implements RecordDocument {
+    private static final long CRC_BITS = 0xFFFF_FFFFL;
+
+    public static ReadMessage of(int partition, long offset, KeyedValue content) {
+        byte[] value = content.value().map(ReadMessage::bytes).orElse(new byte[0]);
+        Optional<String> text = content.value().flatMap(ReadMessage::text);
+        Optional<String> key = content.key().flatMap(ReadMessage::text);
+        boolean isText =
+                text.isPresent() == content.value().isPresent()
+                        && key.isPresent() == content.key().isPresent();
+        return new ReadMessage(
+                partition,
+                offset,
+                BatchLocation.nanos(content.timeMillis()),
+                isText ? key : content.key().map(ReadMessage::base64),
+                isText ? text : content.value().map(ReadMessage::base64),
+                headers(content),
+                value.length,
+                Hashes.crc32c(value, 0, value.length) & CRC_BITS,
+                isText ? Optional.empty() : Optional.of(Encoding.BASE64));
+    }
+
+    private static Headers headers(KeyedValue content) {
+        Map<String, String> texts = new TreeMap<>();
+        for (KeyedValue.Header header : content.headers()) {
+            byte[] value = header.value().map(ReadMessage::bytes).orElse(new byte[0]);
+            texts.put(header.name(), new String(value, StandardCharsets.UTF_8));
+        }
+        return new Headers(texts);
+    }
+
+    private static Optional<String> text(ByteBuffer bytes) {
+        return FieldTypes.utf8(bytes(bytes));
+    }
+
+    private static String base64(ByteBuffer bytes) {
+        return Base64.getEncoder().encodeToString(bytes(bytes));
+    }
+
+    private static byte[] bytes(ByteBuffer buffer) {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(buffer.position(), bytes);
+        return bytes;
+    }
+}

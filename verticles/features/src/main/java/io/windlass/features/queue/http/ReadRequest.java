@@ -1,0 +1,63 @@
+package io.windlass.features.queue.http;
+
+import io.windlass.features.queue.state.BatchLocation;
+import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.TopicPartition;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.spi.queue.KeyedValue;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** The messages that a client wants to read. */
+public record ReadRequest(
+        Topic.Id topic,
+        @Property(value = "The partition.", example = "2", max = Topic.PARTITIONS_MAX - 1)
+                int partition,
+        @Property(
+                        value = "The first offset that is wanted, or earliest or latest.",
+                        example = "17",
+                        pattern = "^([0-9]{1,18}|earliest|latest)$",
+                        max = 18)
+                Optional<String> offset,
+        @Property(
+                        name = "time",
+                        value = "Begins with what came at this time or later, instead.",
+                        example = "2026-11-22T09:00:00.000000000Z")
+                Optional<Long> sinceAtNanos,
+        @Property(value = "Only messages with this key.", example = "anna") Optional<String> key,
+        @Property(
+                        value = "The most messages; fewer come if they are large.",
+                        example = "100",
+                        min = 1,
+                        max = 1_000,
+                        defaultValue = "100")
+                int limit,
+        @Property(
+                        value = "The milliseconds for which an empty answer waits for a message.",
+                        example = "1000",
+                        max = 30_000,
+                        defaultValue = "0")
+                int waitMs) {
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /** Whether a message passes the key filter. */
+    public boolean wants(KeyedValue content) {
+        return key.isEmpty() || content.key().equals(key.map(StandardCharsets.UTF_8::encode));
+    }
+
+    public long waitNanos() {
+        return waitMs * NANOS_PER_MILLI;
+    }
+
+    /** Resolves the requested start to an offset in {@code lane}. */
+    long from(Topics committed, TopicPartition lane) {
+        if (sinceAtNanos.isPresent()) {
+            return committed
+                    .placeSince(lane, sinceAtNanos.get() / NANOS_PER_MILLI * NANOS_PER_MILLI)
+                    .map(BatchLocation::offset)
+                    .orElse(lane.end());
+        }
+        return OffsetType.resolve(offset.orElse("earliest"), lane.start(), lane.end());
+    }
+}

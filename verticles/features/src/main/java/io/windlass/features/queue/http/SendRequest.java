@@ -1,0 +1,151 @@
+package io.windlass.features.queue.http;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.batch.BatchWriter;
+import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.Send;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordRequest;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.spi.queue.KeyedValue;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Messages that a client sends by HTTP. */
+public record SendRequest(
+        Topic.Id topic,
+        @Property(
+                        value =
+                                "The promise that is wanted; it is always all: most nodes have the"
+                                        + " messages on disk.",
+                        defaultValue = "all")
+                Acks acks,
+        @Property(value = "The messages.", min = 1, max = 1_000) List<NewMessage> messages) {
+
+    /** Looks up the partition count, which is needed to place keys, and then sends. */
+    static Read<Verb.Preparation<Topics>> read(RecordRequest<SendRequest> form, Request request) {
+        SendRequest read = form.read(request);
+
+        return read.contents(request.timeNanos())
+                .then(contents -> Read.good(read.preparation(contents, request.timeNanos())));
+    }
+
+    public Read<List<KeyedValue>> contents(long nowNanos) {
+        if (messages.isEmpty()) {
+            return Read.bad("invalid-field", "messages", "messages must have one or more");
+        }
+        List<KeyedValue> contents = new ArrayList<>();
+        for (NewMessage message : messages) {
+            Read<KeyedValue> content = message.content("messages/" + contents.size(), nowNanos);
+            if (content instanceof Read.Bad<KeyedValue> bad) {
+                return new Read.Bad<>(bad.why());
+            }
+            contents.add(((Read.Good<KeyedValue>) content).value());
+        }
+        return Read.good(contents);
+    }
+
+    private Verb.Preparation<Topics> preparation(List<KeyedValue> contents, long nowNanos) {
+        Route route = topic.route();
+        FindPartitions question = new FindPartitions(topic);
+        return new Verb.Preparation<>(
+                new Verb.Inquiry<>(route, question),
+                () -> {
+                    Parts parts = new Parts(question.count, nowNanos);
+                    for (int i = 0; i < contents.size(); i++) {
+                        parts.add(i, messages.get(i), contents.get(i));
+                    }
+                    return new Verb.Intent<>(route, new Send(topic, parts.all()));
+                });
+    }
+
+    /** Reads the partition count of a topic. */
+    private static final class FindPartitions implements Question<Topics> {
+        private final Topic.Id topic;
+        private int count;
+
+        FindPartitions(Topic.Id topic) {
+            this.topic = topic;
+        }
+
+        @Override
+        public Finding<Topics> ask(Topics committed, Moment now) {
+            Optional<Topic> found = committed.topics.find(topic);
+            found.ifPresent(one -> count = one.terms().partitions());
+            return Finding.found(found, QueueRejection.TOPIC_NOT_FOUND);
+        }
+    }
+
+    /** Groups messages into batches, preserving their order within each partition. */
+    private static final class Parts {
+        private final int partitions;
+        private final long nowNanos;
+        private final List<Part> all = new ArrayList<>();
+        private final Map<Integer, Part> newest = new HashMap<>();
+
+        Parts(int partitions, long nowNanos) {
+            this.partitions = partitions;
+            this.nowNanos = nowNanos;
+        }
+
+        void add(int index, NewMessage message, KeyedValue content) {
+            int partition = message.partitionOf(content, partitions, nowNanos);
+            Part last = newest.get(partition);
+            if (last == null || !last.takes(message, content)) {
+                last = new Part(partition, message);
+                newest.put(partition, last);
+                all.add(last);
+            }
+            last.add(index, content);
+        }
+
+        List<Send.Part> all() {
+            return all.stream().map(Part::made).toList();
+        }
+    }
+
+    /** Messages that become one batch. */
+    private static final class Part {
+        private final int partition;
+        private final NewMessage first;
+        private final List<Integer> indexes = new ArrayList<>();
+        private final List<KeyedValue> contents = new ArrayList<>();
+        private int bytes;
+
+        Part(int partition, NewMessage first) {
+            this.partition = partition;
+            this.first = first;
+        }
+
+        boolean takes(NewMessage message, KeyedValue content) {
+            return !first.isAlone()
+                    && !message.isAlone()
+                    && bytes + content.bytes() <= LongText.BYTES_MAX;
+        }
+
+        void add(int index, KeyedValue content) {
+            indexes.add(index);
+            contents.add(content);
+            bytes += content.bytes();
+        }
+
+        Send.Part made() {
+            Optional<Id128> id = first.messageId().map(words -> CommandId.of(words).value());
+            long deliverAtNanos = first.deliverAtNanos().orElse(0L);
+            return new Send.Part(
+                    partition, id, deliverAtNanos, indexes, BatchWriter.write(contents));
+        }
+    }
+}

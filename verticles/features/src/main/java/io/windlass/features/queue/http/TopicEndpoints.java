@@ -1,0 +1,115 @@
+package io.windlass.features.queue.http;
+
+import static io.windlass.kernel.endpoint.Endpoint.Scope.OPERATE;
+import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
+import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
+import static io.windlass.kernel.record.RecordEndpoint.delete;
+import static io.windlass.kernel.record.RecordEndpoint.get;
+import static io.windlass.kernel.record.RecordEndpoint.put;
+
+import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.ListTopics;
+import io.windlass.features.queue.topics.PutTopic;
+import io.windlass.features.queue.topics.RemoveTopic;
+import io.windlass.features.queue.topics.Sent;
+import io.windlass.features.queue.topics.ShowPartitions;
+import io.windlass.features.queue.topics.ShowTopic;
+import io.windlass.kernel.answer.Answer.Success;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.record.RecordRequest;
+import io.windlass.kernel.spi.queue.Unpacker;
+import java.util.List;
+import java.util.Optional;
+
+/** The HTTP endpoints that manage topics and send and read messages. */
+public final class TopicEndpoints {
+    private static final String ALL_PATH = "/v1/topics";
+    private static final String TOPIC = ALL_PATH + "/{topic}";
+
+    /** Room for a message of 1 MiB with escapes, or for many small ones. */
+    private static final int BODY_BYTES_MAX = 4 << 20;
+
+    private TopicEndpoints() {}
+
+    public static List<Endpoint<Topics>> all(Unpacker unpacker) {
+        return List.of(
+                put(801, TOPIC, OPERATE, "Makes a topic, or changes its terms")
+                        .submits(PutTopic.class, Topic.class, Success.DONE, Success.CREATED),
+                get(802, TOPIC, READ, "Shows a topic").asks(ShowTopic.class, Topic.class),
+                Endpoints.gathers(
+                        get(803, ALL_PATH, READ, "Lists the topics"),
+                        ListTopics.class,
+                        ListTopics.Page.class,
+                        ListTopics::gathering),
+                delete(804, TOPIC, OPERATE, "Removes a topic with its messages")
+                        .submits(RemoveTopic.class, Topic.class),
+                get(815, TOPIC + "/partitions", READ, "Shows which messages partitions have")
+                        .asks(ShowPartitions.class, ShowPartitions.Told.class),
+                send(),
+                read(unpacker),
+                live(unpacker));
+    }
+
+    private static Endpoint<Topics> send() {
+        String path = TOPIC + "/messages";
+        RecordRequest<SendRequest> form =
+                RecordRequest.of(SendRequest.class, Endpoint.Method.POST, path);
+        return new Endpoint<Topics>(
+                        805,
+                        Endpoint.Method.POST,
+                        path,
+                        WRITE,
+                        "Sends messages",
+                        form.fields(),
+                        Optional.empty(),
+                        new Verb.Prepare<>(Sent.RESULT, request -> SendRequest.read(form, request)))
+                .withBody(BODY_BYTES_MAX);
+    }
+
+    private static Endpoint<Topics> read(Unpacker unpacker) {
+        String path = TOPIC + "/partitions/{partition}/messages";
+        RecordRequest<ReadRequest> form =
+                RecordRequest.of(ReadRequest.class, Endpoint.Method.GET, path);
+        return new Endpoint<>(
+                806,
+                Endpoint.Method.GET,
+                path,
+                READ,
+                "Reads messages of a partition, and waits for them if there are none",
+                form.fields(),
+                Optional.empty(),
+                new Verb.Ask<>(
+                        RecordEndpoint.result(Messages.class),
+                        request -> {
+                            ReadRequest wanted = form.read(request);
+                            return Read.good(
+                                    new Verb.Inquiry<>(
+                                            wanted.topic().route(),
+                                            new ReadPartition(wanted, unpacker)));
+                        }));
+    }
+
+    private static Endpoint<Topics> live(Unpacker unpacker) {
+        String path = TOPIC + "/live";
+        RecordRequest<LiveTopic.Wanted> form =
+                RecordRequest.of(LiveTopic.Wanted.class, Endpoint.Method.GET, path);
+        return new Endpoint<>(
+                814,
+                Endpoint.Method.GET,
+                path,
+                READ,
+                "Streams the messages of a topic as they come",
+                form.fields(),
+                Optional.empty(),
+                new Verb.Watch<>(
+                        List.of(
+                                RecordEndpoint.result(LiveTopic.Begin.class),
+                                RecordEndpoint.result(LiveTopic.Come.class)),
+                        request ->
+                                Read.good(new LiveTopic(form.read(request), unpacker).watching())));
+    }
+}

@@ -1,0 +1,156 @@
+package io.windlass.features.queue.kafka;
+
+import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.state.BatchLocation;
+import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.TopicPartition;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.NumberProducer;
+import io.windlass.features.queue.topics.PutTopic;
+import io.windlass.features.queue.topics.RemoveTopic;
+import io.windlass.features.queue.topics.Send;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.spi.queue.Broker;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Topics as Kafka's clients see them. */
+public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
+
+    private static final String UNSOUND = "unsound-batch";
+
+    @Override
+    public Plan<Topics> topics(
+            int tenant, List<String> names, Consumer<List<TopicTerms>> receiver) {
+        Function<List<List<Topic>>, Plan.Step<Topics>> tell =
+                found ->
+                        Logs.tell(
+                                receiver,
+                                found.stream()
+                                        .flatMap(List::stream)
+                                        .map(KafkaBroker::terms)
+                                        .toList());
+        if (names.isEmpty()) {
+            return count -> new Logs(tenant, count).readAll(rows -> rows.topics(tenant), tell);
+        }
+        BiFunction<Topics, String, List<Topic>> find =
+                (rows, name) -> rows.topics.find(new Topic.Id(tenant, name)).stream().toList();
+        return count -> new Logs(tenant, count).lookUp(names, name -> name, find, tell);
+    }
+
+    private static TopicTerms terms(Topic topic) {
+        Topic.Retention retention = topic.terms().retention();
+        return new TopicTerms(
+                topic.id().topic(),
+                topic.terms().partitions(),
+                retention.millis(),
+                retention.retentionBytes());
+    }
+
+    @Override
+    public Verb.Intent<Topics> putTopic(
+            int tenant,
+            String topic,
+            Optional<Integer> partitions,
+            Optional<Long> retentionMillis,
+            Optional<Long> retentionBytes) {
+        Topic.Retention retention =
+                Topic.Retention.of(
+                        retentionMillis.orElse(Topic.Retention.USUAL.millis()), retentionBytes);
+        return new Verb.Intent<>(
+                route(tenant, topic),
+                new PutTopic(new Topic.Id(tenant, topic), partitions, retention, Optional.empty()));
+    }
+
+    @Override
+    public Verb.Intent<Topics> removeTopic(int tenant, String topic) {
+        return new Verb.Intent<>(
+                route(tenant, topic), new RemoveTopic(new Topic.Id(tenant, topic)));
+    }
+
+    @Override
+    public Read<Verb.Intent<Topics>> append(int tenant, NamedPartition lane, byte[] batch) {
+        Batch sent = Batch.of(batch);
+        if (batch.length > Batch.BYTES_MAX) {
+            return Read.bad(
+                    Malformed.COMMAND_TOO_LARGE,
+                    "",
+                    "the batch has "
+                            + batch.length
+                            + " bytes, at most "
+                            + Batch.BYTES_MAX
+                            + " fit");
+        }
+        if (!sent.isSound()) {
+            return Read.bad(UNSOUND, "", "the bytes are no record batch of version 2");
+        }
+        Send.Part part = new Send.Part(lane.partition(), Optional.empty(), 0, List.of(), sent);
+        Topic.Id topic = new Topic.Id(tenant, lane.topic());
+        return Read.good(new Verb.Intent<>(topic.route(), new Send(topic, List.of(part))));
+    }
+
+    @Override
+    public Plan<Topics> fetch(
+            int tenant, List<Wanted> wanted, FetchLimits limits, Consumer<List<Found>> receiver) {
+        return count -> FetchBatches.fromAll(new Logs(tenant, count), wanted, limits, receiver);
+    }
+
+    @Override
+    public Plan<Topics> offsets(
+            int tenant, List<TimedOffset> wanted, Consumer<List<TimedOffset>> receiver) {
+        return count ->
+                new Logs(tenant, count)
+                        .lookUp(
+                                wanted,
+                                one -> one.lane().topic(),
+                                (rows, one) -> offset(rows, tenant, one),
+                                found -> Logs.tell(receiver, found));
+    }
+
+    private static TimedOffset offset(Topics committed, int tenant, TimedOffset wanted) {
+        Optional<TopicPartition> found = committed.lane(tenant, wanted.lane());
+        Function<Long, TimedOffset> at =
+                offset ->
+                        new TimedOffset(wanted.lane(), wanted.timeMillis(), offset, trouble(found));
+        if (found.isEmpty()) {
+            return at.apply(-1L);
+        }
+        TopicPartition lane = found.get();
+        if (wanted.timeMillis() == EARLIEST) {
+            return at.apply(lane.start());
+        }
+        return wanted.timeMillis() < 0
+                ? at.apply(lane.end())
+                : at.apply(
+                        committed
+                                .placeSince(lane, BatchLocation.nanos(wanted.timeMillis()))
+                                .map(BatchLocation::offset)
+                                .orElse(-1L));
+    }
+
+    private static Optional<String> trouble(Optional<?> found) {
+        return found.isPresent()
+                ? Optional.empty()
+                : Optional.of(QueueRejection.PARTITION_NOT_FOUND.code());
+    }
+
+    @Override
+    public Verb.Intent<Topics> numberProducer(int tenant) {
+        // One log numbers all producers of a tenant.
+        return new Verb.Intent<>(route(tenant, "queue"), new NumberProducer(tenant));
+    }
+
+    @Override
+    public Route route(int tenant, String name) {
+        return Route.of(tenant, name);
+    }
+}

@@ -1,0 +1,111 @@
+package io.windlass.features.queue.state;
+
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.features.queue.batch.Bytes;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/**
+ * The places of consecutive batches, packed since there is one for each batch that is kept.
+ *
+ * <pre>
+ *   first offset u64 | places of 22 bytes
+ *
+ *    0              4       8          14        20     22
+ *   +--------------+-------+----------+---------+------+
+ *   | offset-first | bytes | sequence | time ms | part |     little-endian
+ *   +--------------+-------+----------+---------+------+
+ * </pre>
+ */
+record BatchLocations(ByteBuffer packed) {
+    /** The maximum number of places per page. */
+    static final int MAX = 64;
+
+    private static final int HEAD = 8;
+    private static final int SIZE = 22;
+    private static final int BYTES = 4;
+    private static final int SEQUENCE = 8;
+    private static final int TIME = 14;
+    private static final int PART = 20;
+    private static final long LOW_32 = 0xFFFF_FFFFL;
+    private static final int LOW_16 = 0xFFFF;
+
+    /** Creates a list that holds only {@code first}. */
+    static BatchLocations of(BatchLocation first) {
+        return new BatchLocations(room(0).putLong(0, first.offset())).with(first);
+    }
+
+    private static ByteBuffer room(int count) {
+        return ByteBuffer.allocate(HEAD + count * SIZE).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    int count() {
+        return (packed.capacity() - HEAD) / SIZE;
+    }
+
+    /** Whether {@code next} can be appended. */
+    boolean takes(BatchLocation next) {
+        return count() < MAX && next.offset() - packed.getLong(0) <= LOW_32;
+    }
+
+    /** Returns a copy with {@code next} appended. */
+    BatchLocations with(BatchLocation next) {
+        int count = count();
+        ByteBuffer more = room(count + 1).put(0, packed, 0, packed.capacity());
+        int at = HEAD + count * SIZE;
+        more.putInt(at, (int) (next.offset() - packed.getLong(0)));
+        more.putInt(at + BYTES, next.bytes());
+        put48(more, at + SEQUENCE, next.sequence());
+        put48(more, at + TIME, next.timeMillis());
+        more.putShort(at + PART, (short) next.part());
+        return new BatchLocations(more);
+    }
+
+    BatchLocation at(int index) {
+        int at = HEAD + index * SIZE;
+        return new BatchLocation(
+                offset(index),
+                get48(at + SEQUENCE),
+                packed.getShort(at + PART) & LOW_16,
+                packed.getInt(at + BYTES),
+                get48(at + TIME) * BatchLocation.NANOS_PER_MILLI);
+    }
+
+    long offset(int index) {
+        return packed.getLong(0) + (packed.getInt(HEAD + index * SIZE) & LOW_32);
+    }
+
+    /** The index of the batch that holds {@code offset}, which must not precede the first batch. */
+    int holding(long offset) {
+        int low = 0;
+        int high = count() - 1;
+        while (low < high) {
+            int middle = (low + high + 1) >>> 1;
+            if (offset(middle) <= offset) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    private static void put48(ByteBuffer bytes, int at, long value) {
+        bytes.putInt(at, (int) value);
+        bytes.putShort(at + 4, (short) (value >>> 32));
+    }
+
+    private long get48(int at) {
+        return (packed.getInt(at) & LOW_32) | (packed.getShort(at + 4) & (long) LOW_16) << 32;
+    }
+
+    void write(Sink sink) {
+        sink.raw(Bytes.array(packed));
+    }
+
+    static BatchLocations read(Source source) {
+        byte[] all = source.raw(source.remaining());
+        return new BatchLocations(ByteBuffer.wrap(all).order(ByteOrder.LITTLE_ENDIAN));
+    }
+}

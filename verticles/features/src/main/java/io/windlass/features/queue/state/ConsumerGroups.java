@@ -1,0 +1,219 @@
+package io.windlass.features.queue.state;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.ReaderGroups;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The consumer groups, their members and their progress. */
+public final class ConsumerGroups {
+    static final List<RowType<?>> TABLES = List.of(Group.ROWS, GroupMember.ROWS, Progress.ROWS);
+
+    public final Records<Group.Id, Group> groups;
+    public final Records<GroupMember.Id, GroupMember> members;
+    public final Records<Progress.Id, Progress> progress;
+    public final SortedRecords<Group> byNumber;
+    public final SortedRecords<Group> byDeadline;
+    public final SortedRecords<GroupMember> membersByEnd;
+    final SortedRecords<Progress> progressByGroup;
+    public final SortedRecords<Progress> progressByDeath;
+    public final LongPolls<Integer, Group> arrivals = new LongPolls<>(Group::number);
+
+    private final Topics topics;
+
+    ConsumerGroups(TableSource source, Topics topics) {
+        this.topics = topics;
+        this.groups = Group.ROWS.in(source);
+        this.members = GroupMember.ROWS.in(source);
+        this.progress = Progress.ROWS.in(source);
+        this.byNumber = groups.sortedBy(Group::number);
+        this.byDeadline = groups.sortedBy(group -> group.state().deadlineAtNanos());
+        this.membersByEnd = members.sortedBy(GroupMember::endsAtNanos);
+        this.progressByGroup = progress.sortedBy(one -> one.id().group().high());
+        this.progressByDeath = progress.sortedBy(Progress::deadAtNanos);
+        groups.follow(arrivals);
+    }
+
+    /** The group with this name, or a new one that is not stored yet. */
+    public Group group(Group.Id id) {
+        return groups.find(id)
+                .orElseGet(
+                        () ->
+                                new Group(
+                                        id,
+                                        topics.next(Counter.GROUPS),
+                                        Group.State.NEW,
+                                        List.of(),
+                                        List.of()));
+    }
+
+    public void put(Group group) {
+        topics.used(Counter.GROUPS, group.number());
+        groups.put(group);
+    }
+
+    public Optional<GroupMember> member(Group group, String id) {
+        return members.find(new GroupMember.Id(group.number(), id));
+    }
+
+    public Stream<GroupMember> members(Group group) {
+        return group.members().stream().map(id -> member(group, id).orElseThrow());
+    }
+
+    /** Adds or updates {@code member} and starts a rebalance. */
+    public void join(Group group, GroupMember member, Moment moment) {
+        members.put(member);
+        List<String> ids = new ArrayList<>(group.members());
+        boolean isNew = !ids.contains(member.id().member());
+        if (isNew) {
+            ids.add(member.id().member());
+        }
+        String why = (isNew ? " has come" : " has joined again");
+        rebalance(group.withMembers(ids), "member " + member.id().member() + why, moment);
+    }
+
+    /**
+     * Removes members. Their unacknowledged messages are redelivered after the visibility timeout.
+     */
+    public void leave(Group group, List<String> gone, String why, Moment moment) {
+        List<String> left = new ArrayList<>(group.members());
+        for (String id : gone) {
+            members.remove(new GroupMember.Id(group.number(), id));
+            left.remove(id);
+        }
+        rebalance(group.withMembers(left), why, moment);
+    }
+
+    /** Starts a rebalance, and completes the join phase at once if no member has to rejoin. */
+    private void rebalance(Group group, String why, Moment moment) {
+        long patience =
+                members(group)
+                        .filter(member -> !member.isByHttp())
+                        .mapToLong(member -> member.times().rebalanceNanos())
+                        .max()
+                        .orElse(0);
+        boolean isBegun = group.state().phase() == Group.Phase.JOINING;
+        long deadline = isBegun ? group.state().deadlineAtNanos() : moment.timeNanos() + patience;
+        Group joining = group.with(group.state().in(Group.Phase.JOINING, deadline));
+        settle(joining.because(moment.timeNanos(), why), moment);
+    }
+
+    /** Ends the join phase if all Kafka members have rejoined. */
+    void settle(Group group, Moment moment) {
+        List<GroupMember> all = members(group).toList();
+        int next = group.state().generation() + 1;
+        List<GroupMember> joining = all.stream().filter(member -> !member.isByHttp()).toList();
+        if (all.isEmpty()) {
+            Group.State ended = ended(group, next, Group.Phase.EMPTY, "", "");
+            put(group.with(ended.empty(moment.timeNanos())));
+        } else if (joining.isEmpty()) {
+            share(group, all);
+            put(group.with(ended(group, next, Group.Phase.STABLE, "", "")));
+        } else if (joining.stream().allMatch(member -> member.generation() == next)) {
+            joining.forEach(member -> members.put(member.seen(moment.timeNanos())));
+            String leader = joining.get(0).id().member();
+            String protocol = Protocols.common(joining).orElseThrow();
+            put(group.with(ended(group, next, Group.Phase.SYNCING, protocol, leader)));
+        } else {
+            put(group);
+        }
+    }
+
+    private Group.State ended(
+            Group group, int generation, Group.Phase phase, String protocol, String leader) {
+        String type = leader.isEmpty() ? "" : group.state().type();
+        return new Group.State(
+                generation, phase, type, protocol, leader, Long.MAX_VALUE, topics.changes());
+    }
+
+    private void share(Group group, List<GroupMember> all) {
+        Map<String, List<String>> wanted = new TreeMap<>();
+        Map<String, Assignment> before = new TreeMap<>();
+        Map<String, Integer> partitions = new TreeMap<>();
+        for (GroupMember member : all) {
+            List<String> names = Assignment.topics(member.metadata(""));
+            wanted.put(member.id().member(), names);
+            before.put(member.id().member(), Assignment.assigned(member.assignment()));
+            TopicSizes.of(member).forEach((name, size) -> partitions.merge(name, size, Math::max));
+            for (String name : names) {
+                topics.topics
+                        .find(new Topic.Id(group.id().tenant(), name))
+                        .ifPresent(topic -> partitions.put(name, topic.terms().partitions()));
+            }
+        }
+        Map<String, Assignment> shares = StickyAssignor.of(wanted, partitions, before);
+        for (GroupMember member : all) {
+            members.put(member.with(shares.get(member.id().member()).packed()));
+        }
+    }
+
+    /** The progress of a group in all lanes that it has read; committed rows only. */
+    public List<Progress> progressOf(Group group) {
+        Id128 code = group.id().code();
+        return progressByGroup.between(code.high(), code.high(), Integer.MAX_VALUE).stream()
+                .filter(one -> one.id().group().equals(code))
+                .toList();
+    }
+
+    /** The partitions in which a group has read; committed rows only. */
+    public List<Broker.NamedPartition> lanesOf(Group group) {
+        List<Broker.NamedPartition> lanes = new ArrayList<>();
+        for (Progress one : progressOf(group)) {
+            int topic = one.id().topic();
+            topics.byNumber
+                    .between(topic, topic, 1)
+                    .forEach(
+                            found ->
+                                    lanes.add(
+                                            new Broker.NamedPartition(
+                                                    found.id().topic(), one.id().partition())));
+        }
+        return lanes;
+    }
+
+    /**
+     * A group's progress within the retained messages of {@code lane}. A new group starts at the
+     * oldest one.
+     */
+    public Progress progress(Group group, TopicPartition lane) {
+        return progress.find(Progress.Id.of(group.id(), lane.id()))
+                .map(known -> known.since(lane.start()))
+                .orElseGet(() -> Progress.at(group.id(), lane.id(), lane.start()));
+    }
+
+    /** The committed offsets of a group in the topics of this log. */
+    public List<ReaderGroups.Committed> committed(Group.Id id) {
+        return lanesOf(group(id)).stream().map(lane -> committed(id, lane)).toList();
+    }
+
+    /** The committed offset of a group in a lane, -1 if it has none. */
+    public ReaderGroups.Committed committed(Group.Id id, Broker.NamedPartition lane) {
+        return topics.lane(id.tenant(), lane)
+                .flatMap(found -> progress.find(Progress.Id.of(id, found.id())))
+                .map(found -> new ReaderGroups.Committed(lane, found.committed(), found.note()))
+                .orElseGet(() -> new ReaderGroups.Committed(lane, -1, ""));
+    }
+
+    /**
+     * Keeps the progress of a group that another log coordinates. This log does not see whether the
+     * group has members, so the idle time begins when the messages that it has read have expired.
+     */
+    public void retain(Group.Id id, TopicPartition.Id lane, Moment moment) {
+        long keepingNanos = topics.lane(lane).map(found -> found.keeping().nanos()).orElse(0L);
+        Group group = group(id);
+        Group.State later = group.state().empty(moment.timeNanos() + keepingNanos);
+        if (!groups.contains(id) || later.deadlineAtNanos() > group.state().deadlineAtNanos()) {
+            put(group.with(later));
+        }
+    }
+}

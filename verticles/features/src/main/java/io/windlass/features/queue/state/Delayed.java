@@ -1,0 +1,27 @@
+package io.windlass.features.queue.state;
+
+import io.windlass.kernel.record.RecordTable;
+import java.util.Optional;
+
+/**
+ * A message scheduled for later delivery. Its bytes are already in the log; the row lives as long
+ * as the message, so that this part of the log is retained.
+ *
+ * @param bytes the size of its batch
+ * @param sentId the {@code message_id} it came with, if any
+ */
+public record Delayed(
+        Id id, TopicPartition.Id lane, int bytes, long deliverAtNanos, Optional<SentId.Id> sentId) {
+    static final RecordTable<Id, Delayed> ROWS =
+            RecordTable.of("delayed-messages", Id.class, Delayed.class);
+
+    private static final long DELIVERED = Long.MAX_VALUE;
+
+    /** Returns a copy marked as delivered. */
+    public Delayed delivered() {
+        return new Delayed(id, lane, bytes, DELIVERED, Optional.empty());
+    }
+
+    /** Identifies the message by its event's sequence and its batch index in that event. */
+    public record Id(long sequence, int part) {}
+}

@@ -1,0 +1,42 @@
+package io.windlass.features.queue.state;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Identifies one delivery of a message: {@code orders-2-17-1}. It is valid within a group until the
+ * message is redelivered.
+ */
+public record Receipt(String topic, int partition, long offset, int delivery) {
+    private static final Pattern FORM =
+            Pattern.compile("^([a-zA-Z0-9._-]{1,249})-([0-9]{1,3})-([0-9]{1,18})-([0-9]{1,2})$");
+
+    public static Optional<Receipt> of(String words) {
+        Matcher parts = FORM.matcher(words);
+        return parts.matches()
+                ? Optional.of(
+                        new Receipt(
+                                parts.group(1),
+                                Integer.parseInt(parts.group(2)),
+                                Long.parseLong(parts.group(3)),
+                                Integer.parseInt(parts.group(4))))
+                : Optional.empty();
+    }
+
+    public String words() {
+        return topic + "-" + partition + "-" + offset + "-" + delivery;
+    }
+
+    /** The progress of {@code group} in the message's partition, if any. */
+    public Optional<Progress> progress(Topics state, Group group) {
+        return state.topics
+                .find(new Topic.Id(group.id().tenant(), topic))
+                .map(
+                        found ->
+                                Progress.Id.of(
+                                        group.id(),
+                                        new TopicPartition.Id(found.number(), partition)))
+                .flatMap(state.readers.progress::find);
+    }
+}

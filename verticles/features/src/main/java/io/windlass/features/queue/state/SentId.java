@@ -1,0 +1,25 @@
+package io.windlass.features.queue.state;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.rule.Moment;
+
+/**
+ * A {@code message_id} that was used.
+ *
+ * @param offset of its message, {@link #DELAYED} if it has none yet
+ * @param endsAtNanos when it may be used again
+ */
+public record SentId(Id id, int partition, long offset, long endsAtNanos) {
+    static final RecordTable<Id, SentId> ROWS = RecordTable.of("sent-ids", Id.class, SentId.class);
+
+    /** In place of an offset: the message is delivered later. */
+    public static final long DELAYED = -1;
+
+    public boolean hasEnded(Moment moment) {
+        return endsAtNanos <= moment.timeNanos();
+    }
+
+    /** A message id, scoped to its topic. */
+    public record Id(int topic, Id128 message) {}
+}

@@ -1,0 +1,341 @@
+package io.windlass.features.queue.state;
+
+import io.windlass.features.queue.batch.Batch;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.TableSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The queue's state: topics and the index of their messages in the log. */
+public final class Topics {
+    public static final List<RowType<?>> TABLES =
+            Stream.concat(
+                            Stream.of(
+                                    Topic.ROWS,
+                                    Counter.ROWS,
+                                    TopicPartition.ROWS,
+                                    IndexPage.ROWS,
+                                    SentId.ROWS,
+                                    Delayed.ROWS,
+                                    Producer.ROWS,
+                                    DeadLetter.ROWS),
+                            ConsumerGroups.TABLES.stream())
+                    .toList();
+
+    private static final int TRIMMED_MAX = 4_096;
+
+    public final Records<Topic.Id, Topic> topics;
+    public final Records<SentId.Id, SentId> sentIds;
+    public final Records<Delayed.Id, Delayed> delayed;
+    public final Records<Producer.Id, Producer> producers;
+    public final SortedRecords<Producer> producersByUse;
+    final SortedRecords<Topic> byNumber;
+    public final SortedRecords<SentId> sentIdsByEnd;
+    public final SortedRecords<Delayed> delayedByTime;
+    private final SortedRecords<Delayed> delayedByEvent;
+    public final SortedRecords<TopicPartition> lanesByDueTime;
+    public final LongPolls<TopicPartition.Id, TopicPartition> arrivals =
+            new LongPolls<>(TopicPartition::id);
+    public final ConsumerGroups readers;
+    public final DeadLetters deadLetters;
+
+    private final Records<Integer, Counter> counters;
+    private final Records<TopicPartition.Id, TopicPartition> lanes;
+    private final Records<IndexPage.Id, IndexPage> pages;
+
+    public Topics(TableSource source) {
+        this.topics = Topic.ROWS.in(source);
+        this.counters = Counter.ROWS.in(source);
+        this.lanes = TopicPartition.ROWS.in(source);
+        this.pages = IndexPage.ROWS.in(source);
+        this.sentIds = SentId.ROWS.in(source);
+        this.delayed = Delayed.ROWS.in(source);
+        this.producers = Producer.ROWS.in(source);
+        this.producersByUse = producers.sortedBy(Producer::usedAtNanos);
+        this.byNumber = topics.sortedBy(Topic::number);
+        this.sentIdsByEnd = sentIds.sortedBy(SentId::endsAtNanos);
+        this.delayedByTime = delayed.sortedBy(Delayed::deliverAtNanos);
+        this.delayedByEvent = delayed.sortedBy(message -> message.id().sequence());
+        this.lanesByDueTime = lanes.sortedBy(TopicPartition::dueAtNanos);
+        lanes.follow(arrivals);
+        this.readers = new ConsumerGroups(source, this);
+        this.deadLetters = new DeadLetters(source, this);
+    }
+
+    private long count(int kind) {
+        return counters.find(kind).map(Counter::value).orElse(0L);
+    }
+
+    /** Returns the next number of the {@link Counter} {@code kind}, without allocating it. */
+    public int next(int kind) {
+        return (int) count(kind) + 1;
+    }
+
+    /** Marks {@code number} as allocated. */
+    public void used(int kind, int number) {
+        if (number > count(kind)) {
+            counters.put(new Counter(kind, number));
+        }
+    }
+
+    /** A version that increases when a topic is created, deleted or given more partitions. */
+    long changes() {
+        return count(Counter.CHANGES);
+    }
+
+    public void put(Topic topic) {
+        Optional<Topic> before = topics.find(topic.id());
+        if (before.isEmpty() || before.get().terms().partitions() < topic.terms().partitions()) {
+            used(Counter.TOPICS, topic.number());
+            used(Counter.CHANGES, next(Counter.CHANGES));
+        }
+        TopicPartition.Keeping keeping = TopicPartition.Keeping.of(topic.terms().retention());
+        lanes(topic).forEach(lane -> lanes.put(lane.with(keeping, oldest(lane))));
+        topics.put(topic);
+    }
+
+    /** Removes a topic; its messages are trimmed incrementally. */
+    public void remove(Topic topic) {
+        topics.remove(topic.id());
+        used(Counter.CHANGES, next(Counter.CHANGES));
+        for (TopicPartition lane : lanes(topic).toList()) {
+            if (lane.isEmpty()) {
+                IndexPage.Id last = IndexPage.Id.of(lane.id(), lane.lastPage());
+                if (pages.contains(last)) {
+                    pages.remove(last);
+                }
+                lanes.remove(lane.id());
+            } else {
+                lanes.put(lane.with(lane.keeping().deleted(), oldest(lane)));
+            }
+        }
+    }
+
+    /** The committed topics of a tenant. */
+    public List<Topic> topics(int tenant) {
+        return byNumber.between(0, Integer.MAX_VALUE, Integer.MAX_VALUE).stream()
+                .filter(topic -> topic.id().tenant() == tenant)
+                .toList();
+    }
+
+    /** The delivery limit of a topic. */
+    public int deliveriesMax(Topic.Id topic) {
+        return topics.find(topic)
+                .map(found -> found.terms().maxDeliveries())
+                .orElse(Topic.Terms.USUAL_DELIVERIES);
+    }
+
+    private Stream<TopicPartition> lanes(Topic topic) {
+        return IntStream.range(0, topic.terms().partitions())
+                .mapToObj(partition -> lanes.find(new TopicPartition.Id(topic.number(), partition)))
+                .flatMap(Optional::stream);
+    }
+
+    public TopicPartition lane(Topic topic, int partition) {
+        return lanes.find(new TopicPartition.Id(topic.number(), partition))
+                .orElseGet(() -> TopicPartition.empty(topic, partition));
+    }
+
+    /** A partition by the name of its topic. */
+    public Optional<TopicPartition> lane(int tenant, Broker.NamedPartition named) {
+        return topics.find(new Topic.Id(tenant, named.topic()))
+                .filter(
+                        topic ->
+                                named.partition() >= 0
+                                        && named.partition() < topic.terms().partitions())
+                .map(topic -> lane(topic, named.partition()));
+    }
+
+    public Optional<TopicPartition> lane(TopicPartition.Id id) {
+        return lanes.find(id);
+    }
+
+    /**
+     * Appends a batch of {@code count} messages. {@code place} must start at the end of the lane.
+     */
+    public void append(TopicPartition lane, BatchLocation place, int count) {
+        Optional<IndexPage> last = pages.find(IndexPage.Id.of(lane.id(), lane.lastPage()));
+        boolean fits = last.isPresent() && last.get().places().takes(place);
+        long number = last.isEmpty() || fits ? lane.lastPage() : lane.lastPage() + 1;
+        BatchLocations places = fits ? last.get().places().with(place) : BatchLocations.of(place);
+        pages.put(new IndexPage(IndexPage.Id.of(lane.id(), number), places));
+        lanes.put(lane.appended(number, count, place));
+    }
+
+    /** The state of the batch's producer, if it is idempotent and known. */
+    public Optional<Producer> producer(Topic topic, int partition, Batch batch) {
+        return batch.producer() == Batch.NO_PRODUCER
+                ? Optional.empty()
+                : producers.find(new Producer.Id(topic.number(), partition, batch.producer()));
+    }
+
+    /** Records a batch for deduplication if its producer is idempotent. */
+    public void count(TopicPartition lane, Batch batch, BatchLocation place) {
+        if (batch.producer() != Batch.NO_PRODUCER) {
+            Producer.Id id =
+                    new Producer.Id(lane.id().topic(), lane.id().partition(), batch.producer());
+            long offset = place.offset();
+            producers.put(Producer.after(producers.find(id), id, batch, offset, place.timeNanos()));
+        }
+    }
+
+    /** Stores a delayed message and its lane, which may not have a row yet. */
+    public void delay(Delayed message, TopicPartition lane) {
+        delayed.put(message);
+        lanes.put(lane);
+    }
+
+    /** Gives a lane a row if it has none. */
+    public void keep(TopicPartition lane) {
+        if (!lanes.contains(lane.id())) {
+            lanes.put(lane);
+        }
+    }
+
+    /** Locates the batch that holds {@code offset}, which must be within the lane. */
+    public BatchLocation place(TopicPartition lane, long offset) {
+        BatchLocations places = places(lane, pageHolding(lane, offset));
+        return places.at(places.holding(offset));
+    }
+
+    /**
+     * Visits the batches from the one that holds {@code offset} on, until the visitor says false.
+     */
+    public void walk(TopicPartition lane, long offset, Predicate<BatchLocation> visitor) {
+        if (offset >= lane.end()) {
+            return;
+        }
+        for (long page = pageHolding(lane, offset); page <= lane.lastPage(); page++) {
+            BatchLocations places = places(lane, page);
+            for (int i = places.holding(offset); i < places.count(); i++) {
+                if (!visitor.test(places.at(i))) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Locates the first batch appended at or after {@code timeNanos}, if any. */
+    public Optional<BatchLocation> placeSince(TopicPartition lane, long timeNanos) {
+        if (lane.isEmpty()) {
+            return Optional.empty();
+        }
+        long low = lane.firstPage();
+        long high = lane.lastPage();
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            BatchLocations places = places(lane, middle);
+            if (places.at(places.count() - 1).timeNanos() < timeNanos) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        BatchLocations places = places(lane, low);
+        return IntStream.range(0, places.count())
+                .mapToObj(places::at)
+                .filter(place -> place.timeNanos() >= timeNanos && place.offset() >= lane.start())
+                .findFirst();
+    }
+
+    private long pageHolding(TopicPartition lane, long offset) {
+        long low = lane.firstPage();
+        long high = lane.lastPage();
+        while (low < high) {
+            long middle = (low + high + 1) >>> 1;
+            if (places(lane, middle).offset(0) <= offset) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    private BatchLocations places(TopicPartition lane, long page) {
+        return pages.find(IndexPage.Id.of(lane.id(), page)).orElseThrow().places();
+    }
+
+    /** The oldest batch of a lane, which lies in its first page. */
+    private BatchLocation oldest(TopicPartition lane) {
+        if (lane.isEmpty()) {
+            return BatchLocation.NONE;
+        }
+        BatchLocations places = places(lane, lane.firstPage());
+        return places.at(places.holding(lane.start()));
+    }
+
+    /**
+     * Returns the lane's start offset after dropping up to {@link #TRIMMED_MAX} expired batches.
+     */
+    public long expiredBefore(TopicPartition lane, long nowNanos) {
+        TopicPartition left = lane;
+        for (int i = 0; i < TRIMMED_MAX && left.hasExpired(oldest(left), nowNanos); i++) {
+            left = withoutOldest(left);
+        }
+        return left.start();
+    }
+
+    /**
+     * Removes the batches before {@code start}, and the lane itself once a deleted topic's lane is
+     * empty.
+     */
+    public void trim(TopicPartition lane, long start) {
+        TopicPartition left = lane;
+        while (left.start() < start) {
+            BatchLocation gone = oldest(left);
+            Delayed.Id late = new Delayed.Id(gone.sequence(), gone.part());
+            if (delayed.contains(late)) {
+                delayed.remove(late);
+            }
+            left = withoutOldest(left);
+        }
+        boolean isOver = left.isEmpty() && left.keeping().isDeleted();
+        long firstLeft = isOver ? left.lastPage() + 1 : left.firstPage();
+        for (long page = lane.firstPage(); page < firstLeft; page++) {
+            pages.remove(IndexPage.Id.of(lane.id(), page));
+        }
+        if (isOver) {
+            lanes.remove(lane.id());
+        } else {
+            lanes.put(left.with(left.keeping(), oldest(left)));
+        }
+    }
+
+    /**
+     * The sequence of the oldest event with a retained or delayed message, or {@code
+     * Long.MAX_VALUE}.
+     */
+    public long neededSince() {
+        long[] oldest = {Long.MAX_VALUE};
+        delayedByEvent
+                .between(0, Long.MAX_VALUE, 1)
+                .forEach(late -> oldest[0] = late.id().sequence());
+        lanes.forEach(
+                lane -> {
+                    if (!lane.isEmpty()) {
+                        oldest[0] = Math.min(oldest[0], oldest(lane).sequence());
+                    }
+                });
+        return oldest[0];
+    }
+
+    private TopicPartition withoutOldest(TopicPartition lane) {
+        long page = lane.firstPage();
+        BatchLocations places = places(lane, page);
+        int index = places.holding(lane.start());
+        int bytes = places.at(index).bytes();
+        if (index + 1 < places.count()) {
+            return lane.trimmed(page, places.offset(index + 1), bytes);
+        }
+        return page == lane.lastPage()
+                ? lane.trimmed(page, lane.end(), bytes)
+                : lane.trimmed(page + 1, places(lane, page + 1).offset(0), bytes);
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * The rows of topics and consumer groups.
+ *
+ * <pre>
+ *   Topic --> TopicPartition --> IndexPage of BatchLocations --> events of the log
+ *   Group --> GroupMember --> Assignment, from StickyAssignor or from the group's leader
+ *         --> Progress in each TopicPartition --> Span of unacknowledged messages
+ * </pre>
+ */
+package io.windlass.features.queue.state;

@@ -1,0 +1,32 @@
+package io.windlass.features.queue.topics;
+
+import io.windlass.features.queue.state.Delayed;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.TopicPartition;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+
+/**
+ * Appends a delayed message to its partition when it is due. Sent by the node, possibly more than
+ * once.
+ */
+@Message(value = 0x0805, format = 2)
+public record Deliver(Delayed.Id id) implements QueueCommand {
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        Optional<Delayed> found = state.delayed.find(id);
+        if (found.isEmpty() || found.get().deliverAtNanos() > moment.timeNanos()) {
+            return Outcome.answered(Answer.done(out -> {}));
+        }
+        long offset =
+                state.lane(found.get().lane())
+                        .filter(lane -> !lane.keeping().isDeleted())
+                        .map(TopicPartition::end)
+                        .orElse(Delivered.NOWHERE);
+        return Outcome.logged(new Delivered(this, offset));
+    }
+}

@@ -1,0 +1,64 @@
+package io.windlass.features.queue.topics;
+
+import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Tenant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Asks for the topics, in the order of their names. */
+public record ListTopics(
+        @Tenant int tenant,
+        @Property(
+                        value = "The most topics.",
+                        example = "100",
+                        min = 1,
+                        max = 1_000,
+                        defaultValue = "100")
+                int limit,
+        @Property(
+                        value = "The next_cursor of the page before.",
+                        example = "invoices",
+                        pattern = Topic.NAME,
+                        max = 249)
+                Optional<String> cursor) {
+
+    /** A page of the list. */
+    public record Page(
+            @Property("The topics.") List<Topic> topics,
+            @Property(
+                            value = "Where the next page begins; null behind the last.",
+                            example = "invoices",
+                            max = 249)
+                    Optional<String> nextCursor)
+            implements RecordDocument {}
+
+    public Verb.Gathering<Topics> gathering() {
+        List<Topic> found = new ArrayList<>();
+        return new EachLog(rows -> found.addAll(rows.topics(tenant)), () -> page(found));
+    }
+
+    /** The requested page of all topics. */
+    public Answer page(List<Topic> all) {
+        List<Topic> rest =
+                all.stream()
+                        .filter(topic -> isAfterCursor(topic.id().topic()))
+                        .sorted(Comparator.comparing(topic -> topic.id().topic()))
+                        .toList();
+        if (rest.size() <= limit) {
+            return Answer.done(new Page(rest, Optional.empty()));
+        }
+        return Answer.done(
+                new Page(rest.subList(0, limit), Optional.of(rest.get(limit - 1).id().topic())));
+    }
+
+    public boolean isAfterCursor(String name) {
+        return name.compareTo(cursor.orElse("")) > 0;
+    }
+}

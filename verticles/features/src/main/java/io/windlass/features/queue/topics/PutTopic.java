@@ -1,0 +1,68 @@
+package io.windlass.features.queue.topics;
+
+import io.windlass.features.queue.state.Counter;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+
+/** Creates a topic or changes its settings. */
+@Message(value = 0x0801, format = 2)
+public record PutTopic(
+        Topic.Id id,
+        @Property(
+                        value =
+                                "The number of partitions: 1 for a new topic without it. It may"
+                                        + " grow, and keys lead to other partitions then.",
+                        example = "4",
+                        min = 1,
+                        max = Topic.PARTITIONS_MAX)
+                Optional<Integer> partitions,
+        Topic.Retention retention,
+        @Property(
+                        value =
+                                "How often a message is handed out before it is a dead letter: 5"
+                                        + " for a new topic without it.",
+                        example = "5",
+                        min = 1,
+                        max = Topic.DELIVERIES_MAX)
+                Optional<Integer> maxDeliveries)
+        implements QueueCommand {
+    @Override
+    public boolean isOpening() {
+        return true;
+    }
+
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        Optional<Topic> before = state.topics.find(id);
+        int least = before.map(topic -> topic.terms().partitions()).orElse(1);
+        int wanted = partitions.orElse(least);
+        if (wanted < least) {
+            return Outcome.answered(cannotShrink(least));
+        }
+        int deliveries =
+                maxDeliveries.orElseGet(
+                        () ->
+                                before.map(topic -> topic.terms().maxDeliveries())
+                                        .orElse(Topic.Terms.USUAL_DELIVERIES));
+        Topic.Terms terms = new Topic.Terms(wanted, retention, deliveries);
+        if (before.isPresent() && before.get().terms().equals(terms)) {
+            return Outcome.answered(Answer.done(before.get()));
+        }
+        int number = before.map(Topic::number).orElseGet(() -> state.next(Counter.TOPICS));
+        return Outcome.logged(new TopicPut(this, number, terms, before.isEmpty()));
+    }
+
+    public static Answer cannotShrink(int partitions) {
+        return Answer.rejected(
+                QueueRejection.PARTITIONS_CANNOT_SHRINK,
+                out -> out.number("partitions", partitions));
+    }
+}

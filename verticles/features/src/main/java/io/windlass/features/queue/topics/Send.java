@@ -1,0 +1,142 @@
+package io.windlass.features.queue.topics;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.SentId;
+import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Adds messages to partitions of a topic. */
+@Message(value = 0x0803, format = 2)
+public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
+    private static final int HEAD_BYTES = 256;
+
+    /**
+     * Messages for one partition.
+     *
+     * @param id the deduplication id of a single message, if any
+     * @param deliverAtNanos the delivery time of a single delayed message; 0 for now
+     * @param indexes the messages' indexes in the request; empty for one result per batch
+     */
+    public record Part(
+            int partition,
+            Optional<Id128> id,
+            long deliverAtNanos,
+            List<Integer> indexes,
+            Batch batch) {
+        private Sent.Put again(long offset) {
+            return new Sent.Put(partition, offset, false);
+        }
+    }
+
+    @Override
+    public int bytes() {
+        return HEAD_BYTES + parts.stream().mapToInt(part -> part.batch.size() + HEAD_BYTES).sum();
+    }
+
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        Optional<Topic> found = state.topics.find(topic);
+        if (found.isEmpty()) {
+            return Outcome.refused(QueueRejection.TOPIC_NOT_FOUND);
+        }
+        int partitions = found.get().terms().partitions();
+        if (parts.stream().anyMatch(part -> part.partition >= partitions)) {
+            return Outcome.answered(
+                    Answer.rejected(
+                            QueueRejection.PARTITION_NOT_FOUND,
+                            out -> out.number("partitions", partitions)));
+        }
+        Optional<QueueRejection> refusal = producerRefusal(state, found.get());
+        if (refusal.isPresent()) {
+            return Outcome.refused(refusal.get());
+        }
+        List<Sent.Put> puts = new Putting(state, found.get(), moment).all(parts);
+        Sent sent = new Sent(this, puts);
+        return puts.stream().anyMatch(Sent.Put::isNew)
+                ? Outcome.logged(sent)
+                : Outcome.answered(sent.answer(state, moment));
+    }
+
+    /** Checks only the first part, since an idempotent producer sends one batch per command. */
+    private Optional<QueueRejection> producerRefusal(Topics state, Topic found) {
+        Part first = parts.get(0);
+        return state.producer(found, first.partition, first.batch)
+                .filter(known -> known.find(first.batch).isEmpty())
+                .flatMap(known -> known.refusal(first.batch));
+    }
+
+    /** Assigns offsets, taking earlier parts of the same command into account. */
+    private static final class Putting {
+        private final Topics state;
+        private final Topic topic;
+        private final Moment moment;
+        private final Map<Integer, Long> ends = new HashMap<>();
+        private final Map<Id128, Sent.Put> ids = new HashMap<>();
+
+        Putting(Topics state, Topic topic, Moment moment) {
+            this.state = state;
+            this.topic = topic;
+            this.moment = moment;
+        }
+
+        List<Sent.Put> all(List<Part> parts) {
+            List<Sent.Put> puts = new ArrayList<>();
+            parts.forEach(part -> puts.add(put(part)));
+            return puts;
+        }
+
+        private Sent.Put put(Part part) {
+            Optional<Sent.Put> first =
+                    part.id
+                            .flatMap(this::first)
+                            .or(
+                                    () ->
+                                            state.producer(topic, part.partition, part.batch)
+                                                    .flatMap(known -> known.find(part.batch))
+                                                    .map(part::again));
+            if (first.isPresent()) {
+                return first.get();
+            }
+            Sent.Put put = new Sent.Put(part.partition, offset(part), true);
+            part.id.ifPresent(id -> ids.put(id, put.again()));
+            return put;
+        }
+
+        private Optional<Sent.Put> first(Id128 id) {
+            return Optional.ofNullable(ids.get(id))
+                    .or(
+                            () ->
+                                    state.sentIds
+                                            .find(new SentId.Id(topic.number(), id))
+                                            .map(
+                                                    used ->
+                                                            new Sent.Put(
+                                                                    used.partition(),
+                                                                    used.offset(),
+                                                                    false)));
+        }
+
+        private long offset(Part part) {
+            if (part.deliverAtNanos > moment.timeNanos()) {
+                return SentId.DELAYED;
+            }
+            long offset =
+                    ends.computeIfAbsent(
+                            part.partition, partition -> state.lane(topic, partition).end());
+            ends.put(part.partition, offset + part.batch.count());
+            return offset;
+        }
+    }
+}

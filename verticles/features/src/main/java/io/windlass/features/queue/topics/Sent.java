@@ -1,0 +1,121 @@
+package io.windlass.features.queue.topics;
+
+import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.state.BatchLocation;
+import io.windlass.features.queue.state.Delayed;
+import io.windlass.features.queue.state.QueueEvent;
+import io.windlass.features.queue.state.SentId;
+import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.TopicPartition;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.field.Result;
+import io.windlass.kernel.field.Shapes;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Messages were accepted. This event holds the only copy of their bytes.
+ *
+ * @param puts the result for each part of the command
+ */
+@Message(value = 0x0883, format = 2)
+public record Sent(Send cause, List<Put> puts) implements QueueEvent {
+    /** The answer to the sender. */
+    public static final Result RESULT =
+            Result.of(
+                    Result.Member.of(
+                            "results",
+                            Shapes.list(
+                                    Result.of(
+                                            Result.Member.of("partition", Shapes.whole(0, 2)),
+                                            Result.Member.of("offset", Shapes.whole(0, 17))
+                                                    .orNull()))));
+
+    /**
+     * The partition and offset of a part.
+     *
+     * @param offset of its first message, {@link SentId#DELAYED} if it is delayed
+     * @param isNew false for a message that was sent before
+     */
+    record Put(int partition, long offset, boolean isNew) {
+        /** Returns this result marked as a duplicate. */
+        Put again() {
+            return new Put(partition, offset, false);
+        }
+    }
+
+    @Override
+    public void evolve(Topics state, Moment moment) {
+        Topic topic = state.topics.find(cause.topic()).orElseThrow();
+        for (int i = 0; i < puts.size(); i++) {
+            if (puts.get(i).isNew) {
+                put(state, topic, i, moment);
+            }
+        }
+    }
+
+    private void put(Topics state, Topic topic, int part, Moment moment) {
+        Send.Part sent = cause.parts().get(part);
+        Put put = puts.get(part);
+        Optional<SentId.Id> id = sent.id().map(value -> new SentId.Id(topic.number(), value));
+        long idEnd = moment.timeNanos() + topic.terms().retention().nanos();
+        id.ifPresent(one -> state.sentIds.put(new SentId(one, put.partition, put.offset, idEnd)));
+        TopicPartition lane = state.lane(topic, put.partition);
+        int bytes = sent.batch().size();
+        if (put.offset == SentId.DELAYED) {
+            state.delay(
+                    new Delayed(
+                            new Delayed.Id(moment.sequence(), part),
+                            lane.id(),
+                            bytes,
+                            sent.deliverAtNanos(),
+                            id),
+                    lane);
+        } else {
+            BatchLocation place =
+                    new BatchLocation(
+                            put.offset, moment.sequence(), part, bytes, moment.timeNanos());
+            state.append(lane, place, sent.batch().count());
+            state.count(lane, sent.batch(), place);
+        }
+    }
+
+    @Override
+    public Answer answer(Topics state, Moment moment) {
+        Map<Integer, Document> results = new TreeMap<>();
+        for (int i = 0; i < puts.size(); i++) {
+            Put put = puts.get(i);
+            List<Integer> indexes = cause.parts().get(i).indexes();
+            if (indexes.isEmpty()) {
+                results.put(i, result(put.partition, put.offset));
+            }
+            for (int behind = 0; behind < indexes.size(); behind++) {
+                results.put(indexes.get(behind), result(put.partition, put.offset + behind));
+            }
+        }
+        return Answer.done(out -> out.list("results", List.copyOf(results.values())));
+    }
+
+    public static Document result(int partition, long offset) {
+        return out -> {
+            out.number("partition", partition);
+            if (offset == SentId.DELAYED) {
+                out.absent("offset");
+            } else {
+                out.number("offset", offset);
+            }
+        };
+    }
+
+    /** The batch at {@code place}; {@code event} is the one with its sequence. */
+    public static Batch batchAt(BatchLocation place, Event<Topics> event) {
+        return ((Sent) event).cause().parts().get(place.part()).batch();
+    }
+}

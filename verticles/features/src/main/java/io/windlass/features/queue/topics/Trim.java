@@ -1,0 +1,23 @@
+package io.windlass.features.queue.topics;
+
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.TopicPartition;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+
+/** Removes the expired messages of a lane. Sent by the node, possibly more than once. */
+@Message(value = 0x0804, format = 2)
+public record Trim(TopicPartition.Id lane) implements QueueCommand {
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        Optional<TopicPartition> found = state.lane(lane);
+        long start = found.map(one -> state.expiredBefore(one, moment.timeNanos())).orElse(0L);
+        return found.isPresent() && start > found.get().start()
+                ? Outcome.logged(new Trimmed(this, start))
+                : Outcome.answered(Answer.done(out -> {}));
+    }
+}

@@ -1,0 +1,92 @@
+package io.windlass.features.queue.groups;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.features.queue.Shop;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.TopicPartition;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class DeadLettersTest {
+    private final Shop shop = new Shop();
+
+    @BeforeEach
+    void open() {
+        shop.put("orders", "max_deliveries", 2L);
+        shop.send("orders", "value", "poison");
+        shop.send("orders", "value", "good");
+    }
+
+    @Test
+    void aMessageThatNobodyAcknowledgesIsADeadLetterAndTheGroupGoesOn() {
+        shop.poll("m1", "limit", 1L);
+        shop.pass(Duration.ofSeconds(31));
+        assertTrue(shop.poll("m1", "limit", 1L).contains("poison"));
+        assertFalse(letters().contains("poison"), "it may be acknowledged still");
+        shop.pass(Duration.ofSeconds(31));
+        String polled = shop.poll("m1");
+        assertTrue(polled.contains("good") && !polled.contains("poison"), polled);
+        String letters = letters();
+        assertTrue(letters.contains("poison") && !letters.contains("good"), letters);
+        assertTrue(letters.contains("not acknowledged in time"), letters);
+        assertTrue(letters.contains("shipping"), letters);
+    }
+
+    @Test
+    void whoRefusesAMessageForTheLastTimeSaysWhy() {
+        refuse("orders-0-0-1");
+        assertFalse(letters().contains("no paper"));
+        refuse("orders-0-0-2");
+        assertTrue(letters().contains("no paper"), letters());
+    }
+
+    @Test
+    void aLetterThatIsSentBackComesToItsGroupAloneAndStaysReadWhenTheGroupGoesOn() {
+        refuse("orders-0-0-1");
+        refuse("orders-0-0-2");
+        shop.answer("poll", "member", "m1", "topics", List.of("orders"), "auto_ack", true);
+        assertTrue(redrive("billing").contains("0"), "that group has none");
+        assertTrue(redrive("shipping").contains("1"));
+        assertFalse(letters().contains("poison"));
+        assertEquals(2, committed(), "what was read is read");
+        String polled = shop.poll("m1");
+        assertTrue(polled.contains("poison") && polled.contains("orders-0-0-1"), polled);
+        shop.answer("ack", "receipts", List.of("orders-0-0-1"));
+        shop.pass(Duration.ofSeconds(31));
+        assertFalse(shop.poll("m1").contains("poison"));
+    }
+
+    @Test
+    void aLetterEndsWithItsMessage() {
+        refuse("orders-0-0-1");
+        refuse("orders-0-0-2");
+        shop.pass(Duration.ofDays(15));
+        assertFalse(letters().contains("poison"));
+        assertEquals(0, shop.state().deadLetters.all.count());
+    }
+
+    private void refuse(String receipt) {
+        shop.poll("m1", "limit", 1L);
+        shop.answer("nack", "receipts", List.of(receipt), "reason", "no paper");
+    }
+
+    private String letters() {
+        return shop.call("GET /v1/topics/{topic}/dead-letters", "topic", "orders");
+    }
+
+    private String redrive(String group) {
+        String path = "POST /v1/topics/{topic}/dead-letters/redrive";
+        return shop.call(path, "topic", "orders", "reason", "paper is there", "group", group);
+    }
+
+    private long committed() {
+        Progress.Id id = Progress.Id.of(new Group.Id(0, "shipping"), new TopicPartition.Id(1, 0));
+        return shop.state().readers.progress.find(id).orElseThrow().committed();
+    }
+}
