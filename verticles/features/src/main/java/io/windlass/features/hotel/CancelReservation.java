@@ -3,7 +3,7 @@ package io.windlass.features.hotel;
 import io.windlass.features.hotel.Reservation.Giving;
 import io.windlass.features.hotel.Reservation.Money;
 import io.windlass.features.hotel.Reservation.Status;
-import io.windlass.features.payment.PaymentOrder;
+import io.windlass.features.payment.rules.PaymentOrder;
 import io.windlass.features.wallet.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;

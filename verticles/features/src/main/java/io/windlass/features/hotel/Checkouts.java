@@ -2,8 +2,8 @@ package io.windlass.features.hotel;
 
 import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
 
-import io.windlass.features.payment.PaymentOrder;
-import io.windlass.features.payment.PaymentSettings;
+import io.windlass.features.payment.rules.PaymentOrder;
+import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Route;

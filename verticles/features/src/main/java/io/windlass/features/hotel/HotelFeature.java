@@ -1,6 +1,6 @@
 package io.windlass.features.hotel;
 
-import io.windlass.features.payment.PaymentSettings;
+import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.Endpoint;

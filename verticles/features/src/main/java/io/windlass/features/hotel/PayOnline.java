@@ -1,7 +1,7 @@
 package io.windlass.features.hotel;
 
-import io.windlass.features.payment.PaymentOrder;
-import io.windlass.features.payment.PaymentSettings;
+import io.windlass.features.payment.rules.PaymentOrder;
+import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Event;

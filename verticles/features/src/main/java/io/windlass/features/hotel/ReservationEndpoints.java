@@ -4,7 +4,7 @@ import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
 import static io.windlass.kernel.record.RecordEndpoint.get;
 
-import io.windlass.features.payment.PaymentSettings;
+import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;

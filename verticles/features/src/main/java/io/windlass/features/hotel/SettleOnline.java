@@ -1,7 +1,7 @@
 package io.windlass.features.hotel;
 
-import io.windlass.features.payment.PaymentOrder;
-import io.windlass.features.payment.PaymentOutcome;
+import io.windlass.features.payment.rules.PaymentOrder;
+import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelCommand;
 import io.windlass.kernel.record.Message;

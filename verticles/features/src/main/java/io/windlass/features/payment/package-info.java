@@ -10,9 +10,18 @@
  *
  * <p>A retry never charges: a payment has one checkout, which takes money once, and an unknown
  * outcome is looked up. Each step is an order to the wallet, see {@link
- * io.windlass.features.payment.Ledger}.
+ * io.windlass.features.payment.state.Ledger}.
  *
  * <p>All payments of a tenant live in the partition of the accounts with the prefix {@code
  * payments:}. Amounts are counts of minor units.
+ *
+ * <pre>
+ *   api              endpoints
+ *   reconciliation   settlement files, mismatches, the audit of the ledger
+ *   stripe           requests to Stripe, and its webhooks
+ *   sandbox          the built-in provider, and the delivery of webhooks
+ *   rules            commands and events of payments, refunds, sellers, payouts and risk checks
+ *   state            rows, their answers, and the accounts in the wallet
+ * </pre>
  */
 package io.windlass.features.payment;

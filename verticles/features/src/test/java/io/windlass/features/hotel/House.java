@@ -1,7 +1,7 @@
 package io.windlass.features.hotel;
 
 import io.windlass.features.payment.PaymentFeature;
-import io.windlass.features.payment.PaymentSettings;
+import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.feature.Feature;

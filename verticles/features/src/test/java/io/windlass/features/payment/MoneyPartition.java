@@ -1,5 +1,7 @@
 package io.windlass.features.payment;
 
+import io.windlass.features.payment.state.Ledger;
+import io.windlass.features.payment.state.Payments;
 import io.windlass.features.wallet.PostedBalances;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.answer.Answer;
@@ -24,14 +26,14 @@ import java.util.function.Supplier;
  * Payments and the wallet on the tables of one partition, without log, disk or threads. Decisions
  * stay pending until {@link #commit}, and {@link #kill} loses them.
  */
-final class MoneyPartition {
+public final class MoneyPartition {
     static final WalletFeature WALLET = new WalletFeature();
 
     /** 2027-01-15T08:00:00Z. */
     static final long START_NANOS = 1_800_000_000_000_000_000L;
 
-    final Hosted<Payments> payments;
-    final Hosted<?> wallet;
+    public final Hosted<Payments> payments;
+    public final Hosted<?> wallet;
     private final Tables tables;
     private final List<Event<?>> log = new ArrayList<>();
     private int committedCount;
@@ -47,7 +49,7 @@ final class MoneyPartition {
     }
 
     /** A feature with its two views of the tables. */
-    final class Hosted<S> {
+    public final class Hosted<S> {
         final Feature<S> feature;
         final S committed;
         private final S decided;
@@ -60,7 +62,7 @@ final class MoneyPartition {
         }
 
         /** Decides a command; the answer is made on demand. */
-        Supplier<Answer> submit(Command<S> command) {
+        public Supplier<Answer> submit(Command<S> command) {
             Outcome<S> outcome = command.decide(decided, moment(log.size() + 1));
             if (outcome instanceof Outcome.Answered<S> answered) {
                 return answered::answer;
@@ -93,7 +95,7 @@ final class MoneyPartition {
         wallet.sendTo(payments);
     }
 
-    void commit() {
+    public void commit() {
         if (committedCount < log.size()) {
             tables.seal();
             tables.commit();
@@ -114,12 +116,12 @@ final class MoneyPartition {
         return payments.feature.effects(payments.committed, nowNanos);
     }
 
-    <P> Answer survey(Survey<P> survey) {
+    public <P> Answer survey(Survey<P> survey) {
         return read(cut -> survey.join(List.of(survey.part(cut, committedMoment()))));
     }
 
     /** The wallet's balance of an account of payments, such as {@code fees:USD}. */
-    long posted(String account) {
+    public long posted(String account) {
         String id = Ledger.PREFIX + account;
         return read(cut -> PostedBalances.of(cut, 0, Set.of(id)).get(id));
     }
@@ -131,11 +133,11 @@ final class MoneyPartition {
         return result;
     }
 
-    List<Event<?>> log() {
+    public List<Event<?>> log() {
         return log;
     }
 
-    long nowNanos() {
+    public long nowNanos() {
         return nowNanos;
     }
 

@@ -5,6 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.payment.reconciliation.LedgerAudit;
+import io.windlass.features.payment.sandbox.ProviderEvent;
+import io.windlass.features.payment.state.Card;
+import io.windlass.features.payment.state.Order;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.Seller;
+import io.windlass.features.payment.state.SettlementItem;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.rule.Event;
 import java.util.HashMap;

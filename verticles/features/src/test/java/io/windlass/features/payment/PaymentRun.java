@@ -1,5 +1,18 @@
 package io.windlass.features.payment;
 
+import io.windlass.features.payment.api.ListStuck;
+import io.windlass.features.payment.rules.SellerCommand;
+import io.windlass.features.payment.rules.ShopCommand;
+import io.windlass.features.payment.rules.StripeCommand;
+import io.windlass.features.payment.sandbox.PaymentEffects;
+import io.windlass.features.payment.sandbox.ProviderCommand;
+import io.windlass.features.payment.state.Card;
+import io.windlass.features.payment.state.Order;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.Seller;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Serves the endpoints and pages of a feature on a {@link MoneyPartition}, as the edge does. */
-record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hosted) {
+public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hosted) {
     private record Visit(
             List<String> path,
             Map<String, String> parameters,
@@ -79,7 +79,7 @@ record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hosted) {
     }
 
     /** Calls an endpoint with names and values of fields, and commits. */
-    Answer call(String name, Object... fields) {
+    public Answer call(String name, Object... fields) {
         Map<String, Object> raw = new HashMap<>();
         for (int i = 0; i < fields.length; i += 2) {
             raw.put((String) fields[i], fields[i + 1]);

@@ -2,7 +2,10 @@ package io.windlass.features.payment;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.features.payment.PaymentSettings.Stripe;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.payment.state.PaymentSettings.Stripe;
+import io.windlass.features.payment.state.Payments;
 import io.windlass.features.wallet.Denomination;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
@@ -20,19 +23,19 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A shop with the seller s1, who gives the house a tenth, spoken to through its endpoints. */
-final class Shop {
-    static final Stripe STRIPE = new Stripe("http://127.0.0.1:9", "sk_test_1", "whsec_1");
+public final class Shop {
+    public static final Stripe STRIPE = new Stripe("http://127.0.0.1:9", "sk_test_1", "whsec_1");
 
     static final Denomination DOLLAR = dollar();
 
-    final MoneyPartition node;
+    public final MoneyPartition node;
     private final Requests<Payments> requests;
 
-    Shop(Stripe stripe) {
+    public Shop(Stripe stripe) {
         this(stripe, Optional.empty());
     }
 
-    Shop(Stripe stripe, Optional<LocalTime> nightly) {
+    public Shop(Stripe stripe, Optional<LocalTime> nightly) {
         node = new MoneyPartition(newFeature(stripe, nightly));
         requests = new Requests<>(node, node.payments);
         seller("10");
@@ -53,7 +56,7 @@ final class Shop {
         return new Shop(Stripe.NONE).committed().currencies(0).get(0);
     }
 
-    String seller(String fee) {
+    public String seller(String fee) {
         return call(
                 "PUT /v1/sellers/{seller_id}",
                 "seller_id",
@@ -67,7 +70,7 @@ final class Shop {
     }
 
     /** Opens a payment of 30 dollars for each order. */
-    String open(String payment, String... orders) {
+    public String open(String payment, String... orders) {
         List<Map<String, Object>> wanted = new ArrayList<>();
         for (String order : orders) {
             wanted.add(
@@ -94,13 +97,13 @@ final class Shop {
     }
 
     /** Opens a payment at the sandbox and pays it. */
-    void sell(String payment, String order) {
+    public void sell(String payment, String order) {
         open(payment, order);
         call("POST /sandbox/payments/{payment_id}/pay", "payment_id", payment, "card", "pays");
         pass(Duration.ofSeconds(3));
     }
 
-    String refund(String payment, String order, String refund, String amount) {
+    public String refund(String payment, String order, String refund, String amount) {
         return call(
                 "POST /v1/payments/{payment_id}/refunds",
                 "payment_id",
@@ -113,36 +116,36 @@ final class Shop {
                 amount);
     }
 
-    String show(String payment) {
+    public String show(String payment) {
         return call("GET /v1/payments/{payment_id}", "payment_id", payment);
     }
 
-    String balance() {
+    public String balance() {
         return call("GET /v1/sellers/{seller_id}/balance", "seller_id", "s1");
     }
 
-    String call(String endpoint, Object... fields) {
+    public String call(String endpoint, Object... fields) {
         return JsonText.of(requests.call(endpoint, fields));
     }
 
-    String page(String name, Map<String, String> fields, String body, String... path) {
+    public String page(String name, Map<String, String> fields, String body, String... path) {
         return requests.open(name, List.of(path), fields, body);
     }
 
-    void submit(Command<Payments> command) {
+    public void submit(Command<Payments> command) {
         node.payments.submit(command);
         node.commit();
     }
 
     /** Lets time pass, and returns the requests to the outside that are due. */
-    List<Effect<Payments>> pass(Duration time) {
+    public List<Effect<Payments>> pass(Duration time) {
         List<Effect<Payments>> effects = node.pass(time.toNanos());
         node.commit();
         return effects;
     }
 
     /** Has the wallet make the ordered transfers and confirm them. */
-    void book() {
+    public void book() {
         for (int way = 0; way < 2; way++) {
             node.carry();
             node.commit();
@@ -150,7 +153,7 @@ final class Shop {
     }
 
     /** Answers the request with an id that starts with {@code kind}, a minute later. */
-    HttpCall answer(String kind, CallResult result) {
+    public HttpCall answer(String kind, CallResult result) {
         Effect<Payments> effect =
                 pass(Duration.ofMinutes(1)).stream()
                         .filter(one -> one.id().startsWith(kind))
@@ -161,22 +164,22 @@ final class Shop {
     }
 
     /** Asserts that an answer contains all parts, written with ' for the quotes of JSON. */
-    static void assertHas(String answer, String... parts) {
+    public static void assertHas(String answer, String... parts) {
         for (String part : parts) {
             assertTrue(answer.contains(part.replace('\'', '"')), () -> part + " in " + answer);
         }
     }
 
-    Feature<Payments> feature() {
+    public Feature<Payments> feature() {
         return node.payments.feature;
     }
 
     /** The committed rows. */
-    Payments committed() {
+    public Payments committed() {
         return node.payments.committed;
     }
 
-    static Payment.Id id(String payment) {
+    public static Payment.Id id(String payment) {
         return new Payment.Id(0, payment);
     }
 }

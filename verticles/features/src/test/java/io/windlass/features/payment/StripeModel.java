@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The money at Stripe: sessions, refunds, transfers, and idempotency keys that last a day. */
-final class StripeModel {
+public final class StripeModel {
     /** A connected account that refuses transfers. */
     static final String CLOSED = "acct_closed";
 
@@ -150,7 +150,7 @@ final class StripeModel {
         return form;
     }
 
-    static CallResult ok(Map<String, Object> object) {
+    public static CallResult ok(Map<String, Object> object) {
         return CallResult.of(200, new JsonMembers(Map.copyOf(object)));
     }
 

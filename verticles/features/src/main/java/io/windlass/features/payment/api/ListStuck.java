@@ -1,0 +1,158 @@
+package io.windlass.features.payment.api;
+
+import io.windlass.base.wire.Timestamps;
+import io.windlass.features.payment.state.Ledger;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.PendingTransfer;
+import io.windlass.features.payment.state.Refund;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Lists the work that retries could not finish and an operator must look at. */
+public record ListStuck(@Tenant int tenant) implements Question<Payments> {
+    private static final int COUNT_MAX = 1_000;
+    private static final int ALL_MAX = 100_000;
+
+    /** The stuck items by kind. */
+    public record Stuck(
+            @Property("Payments that may have been charged.") List<StuckPayment> payments,
+            @Property("Refunds that the provider has not made.") List<StuckRefund> refunds,
+            @Property("Payouts that the provider has not confirmed.") List<StuckPayout> payouts,
+            @Property("Transfers that the wallet has refused.") List<StuckTransfer> transfers)
+            implements RecordDocument {}
+
+    /** A payment that may have been charged. */
+    public record StuckPayment(
+            @Property(value = "The payment.", example = "p-1") String paymentId,
+            @Property("The status.") Payment.Status status,
+            @Property(value = "The amount.", example = "30.00") String amount,
+            @Property(value = "The currency.", example = "USD") String currency,
+            @Property(value = "The result of the last attempt.", example = "no answer in time")
+                    String lastResult) {
+        static StuckPayment of(Payment payment) {
+            int last = payment.attempts().size() - 1;
+            return new StuckPayment(
+                    payment.id().paymentId(),
+                    payment.status(),
+                    payment.money().format(payment.amount()),
+                    payment.money().code(),
+                    payment.attempts().get(last).result());
+        }
+    }
+
+    /** The amount of a refund or payout, and the result of its last attempt. */
+    public record Unconfirmed(
+            @Property(value = "The amount.", example = "10.00") String amount,
+            @Property(value = "The currency.", example = "USD") String currency,
+            @Property(value = "The last result.", example = "status 500") String lastResult) {}
+
+    /** A refund that Stripe has not confirmed. */
+    public record StuckRefund(
+            Refund.Id id,
+            @Property(value = "The payment.", example = "p-1") String paymentId,
+            @Property(value = "The order.", example = "o-1") String orderId,
+            Unconfirmed money) {
+        static StuckRefund of(Refund.Shown refund) {
+            return new StuckRefund(
+                    refund.id(),
+                    refund.paymentId(),
+                    refund.orderId(),
+                    new Unconfirmed(
+                            refund.amount(), refund.currency(), refund.lastResult().orElse("")));
+        }
+    }
+
+    /** A payout that Stripe has not confirmed. */
+    public record StuckPayout(
+            Payout.Id id,
+            @Property(value = "The seller.", example = "s1") String sellerId,
+            Unconfirmed money) {
+        static StuckPayout of(Payout.Shown payout) {
+            return new StuckPayout(
+                    payout.id(),
+                    payout.sellerId(),
+                    new Unconfirmed(
+                            payout.amount(), payout.currency(), payout.lastResult().orElse("")));
+        }
+    }
+
+    /** A ledger transfer that the wallet refused. */
+    record StuckTransfer(
+            @Property(value = "The source account.", example = "payments:pending:s1")
+                    String fromAccount,
+            @Property(value = "The destination account.", example = "payments:payable:s1")
+                    String toAccount,
+            @Property(value = "The amount.", example = "10.00") String amount,
+            @Property(value = "The currency.", example = "USD") String currency,
+            @Property(value = "The time of the next attempt.", example = "2027-01-01T09:00:02Z")
+                    String retryAt) {
+        static StuckTransfer of(PendingTransfer posting) {
+            return new StuckTransfer(
+                    Ledger.PREFIX + posting.from(),
+                    Ledger.PREFIX + posting.to(),
+                    posting.money().format(posting.amount()),
+                    posting.money().code(),
+                    Timestamps.format(posting.retry().nextNanos()));
+        }
+    }
+
+    @Override
+    public Finding<Payments> ask(Payments committed, Moment now) {
+        return new Finding.Found<>(
+                Answer.done(
+                        new Stuck(
+                                payments(committed),
+                                refunds(committed),
+                                payouts(committed),
+                                transfers(committed))));
+    }
+
+    private List<StuckPayment> payments(Payments committed) {
+        long unknown = Payments.statusGroup(tenant, Payment.Status.UNKNOWN);
+        Stream<Payment> givenUp =
+                committed.paymentsByStatus.between(unknown, 0, Long.MAX_VALUE, COUNT_MAX).stream()
+                        .filter(one -> one.retry().isOver());
+        Stream<Payment> cancelled =
+                committed.sessionsByTime.between(0, Retry.NEVER - 1, ALL_MAX).stream()
+                        .filter(one -> one.id().tenant() == tenant && one.isOverdue())
+                        .map(one -> committed.payments.find(one.id()).orElseThrow());
+        return Stream.concat(givenUp, cancelled).limit(COUNT_MAX).map(StuckPayment::of).toList();
+    }
+
+    private List<StuckRefund> refunds(Payments committed) {
+        return committed.refundingByTime.between(Retry.NEVER, Retry.NEVER, ALL_MAX).stream()
+                .filter(one -> one.id().tenant() == tenant)
+                .limit(COUNT_MAX)
+                .map(one -> committed.refunds.find(one.id()).orElseThrow().shown(committed))
+                .map(StuckRefund::of)
+                .toList();
+    }
+
+    private List<StuckPayout> payouts(Payments committed) {
+        return committed.transfersByTime.between(Retry.NEVER, Retry.NEVER, ALL_MAX).stream()
+                .map(one -> committed.payouts.find(one.id()).orElseThrow())
+                .filter(one -> one.id().tenant() == tenant && one.isStuck(committed))
+                .limit(COUNT_MAX)
+                .map(one -> one.shown(committed))
+                .map(StuckPayout::of)
+                .toList();
+    }
+
+    private List<StuckTransfer> transfers(Payments committed) {
+        return committed.postingsByTime.between(0, Retry.NEVER - 1, ALL_MAX).stream()
+                .filter(one -> one.tenant() == tenant)
+                .limit(COUNT_MAX)
+                .map(StuckTransfer::of)
+                .toList();
+    }
+}

@@ -1,0 +1,131 @@
+package io.windlass.features.payment.api;
+
+import static io.windlass.kernel.endpoint.Endpoint.Scope.OPERATE;
+import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
+import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
+import static io.windlass.kernel.record.RecordEndpoint.get;
+import static io.windlass.kernel.record.RecordEndpoint.post;
+
+import io.windlass.features.payment.reconciliation.BookQuestion;
+import io.windlass.features.payment.reconciliation.LedgerAudit;
+import io.windlass.features.payment.reconciliation.RunCommand;
+import io.windlass.features.payment.rules.ListPayments;
+import io.windlass.features.payment.rules.PaymentQuestion;
+import io.windlass.features.payment.rules.PaymentWatcher;
+import io.windlass.features.payment.rules.ShopCommand;
+import io.windlass.features.payment.rules.ShopEvent;
+import io.windlass.features.payment.sandbox.ProviderCommand;
+import io.windlass.features.payment.state.Home;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.Reconciliation;
+import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.RiskRules;
+import io.windlass.features.payment.state.Seller;
+import io.windlass.kernel.answer.Answer.Success;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Verb;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The endpoints of payments. */
+public final class PaymentEndpoints {
+    private static final String PAYMENTS = "/v1/payments";
+    private static final String PAYMENT = PAYMENTS + "/{payment_id}";
+    private static final String SELLER = "/v1/sellers/{seller_id}";
+    private static final String PAYOUTS = "/v1/payouts";
+    private static final String RISK = "/v1/risk/rules";
+    private static final String RECONCILIATIONS = "/v1/reconciliations";
+
+    private static final List<Endpoint<Payments>> RECORDS =
+            List.of(
+                    get(702, SELLER, READ, "Shows a seller")
+                            .asks(PaymentQuestion.ShowSeller.class, Seller.Shown.class),
+                    get(703, SELLER + "/balance", READ, "Shows the balances of a seller")
+                            .asks(PaymentQuestion.ShowBalance.class, Seller.Balance.class),
+                    get(705, PAYMENT, READ, "Shows a payment")
+                            .asks(PaymentQuestion.ShowPayment.class, Payment.Shown.class),
+                    post(706, PAYMENT + "/cancel", WRITE, "Cancels an unpaid payment")
+                            .submits(ShopCommand.CancelPayment.class, Payment.Shown.class),
+                    post(707, PAYMENT + "/refunds", WRITE, "Refunds an order, or a part of it")
+                            .submits(
+                                    ShopCommand.RefundOrder.class,
+                                    Refund.Shown.class,
+                                    Success.DONE,
+                                    Success.CREATED),
+                    get(708, PAYMENTS + "/stuck", READ, "Lists work that needs an operator")
+                            .asks(ListStuck.class, ListStuck.Stuck.class),
+                    post(709, PAYMENT + "/retry", OPERATE, "Asks the provider again")
+                            .submits(ProviderCommand.RetryPayment.class, Payment.Shown.class),
+                    post(710, "/v1/orders/{order_id}/delivered", WRITE, "Makes an order payable")
+                            .submits(ShopCommand.DeliverOrder.class, ShopEvent.Delivery.class),
+                    post(713, "/sandbox/payments/{payment_id}/pay", WRITE, "Pays as a buyer would")
+                            .submits(ProviderCommand.PayForTest.class, Payment.Shown.class),
+                    get(715, PAYMENTS, READ, "Lists payments, newest first")
+                            .asks(ListPayments.class, ListPayments.PaymentList.class),
+                    get(716, "/v1/refunds/{refund_id}", READ, "Shows a refund")
+                            .asks(PaymentQuestion.ShowRefund.class, Refund.Shown.class),
+                    get(718, RISK, OPERATE, "Shows the risk rules")
+                            .asks(PaymentQuestion.ShowRiskRules.class, RiskRules.class),
+                    post(
+                                    719,
+                                    RECONCILIATIONS + "/run",
+                                    OPERATE,
+                                    "Starts the nightly comparison now")
+                            .submits(
+                                    RunCommand.StartRun.class,
+                                    Reconciliation.Shown.class,
+                                    Success.CREATED),
+                    get(720, RECONCILIATIONS, READ, "Lists reconciliations, newest first")
+                            .asks(
+                                    BookQuestion.ListReconciliations.class,
+                                    BookQuestion.ReconciliationList.class),
+                    get(712, PAYOUTS + "/{payout_id}", READ, "Shows a payout")
+                            .asks(PaymentQuestion.ShowPayout.class, Payout.Shown.class));
+
+    private PaymentEndpoints() {}
+
+    /** All endpoints, routed to the partition of the tenant's payments. */
+    public static List<Endpoint<Payments>> all(PaymentSettings settings) {
+        Stream<Endpoint<Payments>> asked =
+                Stream.concat(
+                        Stream.of(
+                                NewRequests.putSeller(SELLER),
+                                NewRequests.payOut(PAYOUTS, settings),
+                                NewRequests.putRiskRules(RISK),
+                                NewRequests.openPayment(PAYMENTS, settings)),
+                        RECORDS.stream());
+        return Stream.concat(
+                        asked.map(PaymentEndpoints::home),
+                        Stream.of(PaymentWatcher.endpoint(PAYMENT + "/live"), LedgerAudit.ENDPOINT))
+                .toList();
+    }
+
+    private static Endpoint<Payments> home(Endpoint<Payments> endpoint) {
+        Verb<Payments> verb =
+                endpoint.verb() instanceof Verb.Submit<Payments> submit
+                        ? new Verb.Submit<>(
+                                submit.result(),
+                                submit.successes(),
+                                request ->
+                                        submit.reader()
+                                                .read(request)
+                                                .then(
+                                                        read ->
+                                                                Home.submit(
+                                                                        request.tenant(),
+                                                                        read.command())))
+                        : Home.asks((Verb.Ask<Payments>) endpoint.verb());
+        return new Endpoint<>(
+                endpoint.number(),
+                endpoint.method(),
+                endpoint.path(),
+                endpoint.access(),
+                endpoint.summary(),
+                endpoint.fields(),
+                endpoint.id(),
+                verb);
+    }
+}

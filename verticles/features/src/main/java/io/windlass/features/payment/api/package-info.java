@@ -1,0 +1,2 @@
+/** The HTTP endpoints of payments. */
+package io.windlass.features.payment.api;

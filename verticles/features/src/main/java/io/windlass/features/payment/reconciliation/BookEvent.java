@@ -1,0 +1,121 @@
+package io.windlass.features.payment.reconciliation;
+
+import io.windlass.features.payment.state.Correction;
+import io.windlass.features.payment.state.Income;
+import io.windlass.features.payment.state.Ledger;
+import io.windlass.features.payment.state.Mismatch;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentEvent;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Reconciliation;
+import io.windlass.features.payment.state.StripeSession;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
+
+/** Events of settlement files and mismatches. */
+public sealed interface BookEvent extends PaymentEvent {
+    /** The result in the attempts of a payment that a correction has booked. */
+    String PAID_BY_FILE = "paid, as the settlement file says";
+
+    /** A settlement file was compared with our book. Version 1 stores only the mismatches. */
+    @Message(value = 0x0790, version = 2, format = 2)
+    record Reconciled(BookCommand.Reconcile cause) implements BookEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            if (cause.psp().isEmpty()) {
+                state.reconciliations.keep(made(moment).id(), cause.kept());
+            } else {
+                state.reconciliations.put(made(moment), cause.kept());
+            }
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.created(made(moment).shown());
+        }
+
+        private Reconciliation made(Moment moment) {
+            String psp = cause.psp().isEmpty() ? Upload.SANDBOX : cause.psp();
+            return Reconciliation.begin(cause.tenant(), psp, cause.day(), moment)
+                    .finished(cause.counts());
+        }
+    }
+
+    /** A mismatch was accepted. Older logs also have corrections in this form. */
+    @Message(value = 0x0791, format = 2)
+    record Resolved(BookCommand.Resolve cause) implements BookEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Mismatch mismatch = cause.close(state);
+            if (cause.action() == Mismatch.Action.ACCEPT) {
+                return;
+            }
+            Optional<Payment> unpaid =
+                    Correction.unbookedPayment(state, mismatch)
+                            .filter(one -> mismatch.difference() == one.amount());
+            if (unpaid.isPresent()) {
+                new Income(state, unpaid.get(), moment).take(PAID_BY_FILE);
+            } else {
+                String code = mismatch.money().code();
+                state.ledger
+                        .entry(cause.id().tenant(), mismatch.money(), moment)
+                        .move(
+                                Ledger.PROVIDER + code,
+                                Ledger.DIFFERENCES + code,
+                                mismatch.difference());
+            }
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.done(cause.resolution());
+        }
+    }
+
+    /**
+     * A settlement file has a charge that our book lacks. A payment at Stripe is looked up instead
+     * of booked, because its refunds need the payment intent.
+     */
+    @Message(value = 0x07A0, format = 2)
+    record ChargeReported(BookCommand.Resolve cause) implements BookEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Payment payment =
+                    Correction.unbookedPayment(state, cause.mismatch(state)).orElseThrow();
+            state.risks.endReview(payment.id());
+            if (state.sessions.contains(payment.id())) {
+                state.askStripe(payment.id(), StripeSession.Step.WATCH, moment);
+            } else {
+                new Income(state, payment, moment).take(PAID_BY_FILE);
+            }
+        }
+    }
+
+    /** A mismatch was corrected in the ledger. */
+    @Message(value = 0x07A1, format = 2)
+    record Corrected(BookCommand.Resolve cause) implements BookEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Mismatch mismatch = cause.close(state);
+            if (Correction.unbookedPayment(state, mismatch).isEmpty()) {
+                Correction.book(state, mismatch, moment);
+            }
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.done(cause.resolution());
+        }
+    }
+
+    /** The resolution of a mismatch. */
+    record Resolution(
+            Mismatch.Id id,
+            @Property(value = "The action and its reason.", example = "accept: a test")
+                    String resolution)
+            implements RecordDocument {}
+}

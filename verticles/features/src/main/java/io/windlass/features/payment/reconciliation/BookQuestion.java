@@ -1,0 +1,113 @@
+package io.windlass.features.payment.reconciliation;
+
+import io.windlass.features.payment.state.Mismatch;
+import io.windlass.features.payment.state.PaymentRejection;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Reconciliation;
+import io.windlass.features.payment.state.SettlementItem;
+import io.windlass.features.payment.state.UtcDay;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** Questions about settlements and reconciliations. */
+public sealed interface BookQuestion extends Question<Payments> {
+    /** Asks for the sandbox's charges and refunds of a day. */
+    record SandboxDay(int tenant, UtcDay day) implements BookQuestion {
+        @Override
+        public Finding<Payments> ask(Payments committed, Moment now) {
+            return Finding.found(
+                    day.entries(committed.sandboxByTime, tenant).map(Entries::new),
+                    PaymentRejection.DAY_TOO_LARGE);
+        }
+    }
+
+    /** The entries of a day. */
+    record Entries(List<SettlementItem> entries) implements Document {
+        @Override
+        public void write(DocumentWriter out) {
+            out.number("entries", entries.size());
+        }
+    }
+
+    /** Asks for the mismatches of a reconciliation. */
+    record ListMismatches(int tenant, String reconciliationId) implements BookQuestion {
+        @Override
+        public Finding<Payments> ask(Payments committed, Moment now) {
+            return Finding.found(
+                    committed
+                            .reconciliations
+                            .kept
+                            .find(new Reconciliation.Id(tenant, reconciliationId))
+                            .map(found -> new Mismatches(all(committed, found.count()))),
+                    PaymentRejection.RECONCILIATION_NOT_FOUND);
+        }
+
+        private List<Mismatch> all(Payments committed, int count) {
+            return LongStream.rangeClosed(1, count)
+                    .mapToObj(number -> new Mismatch.Id(tenant, reconciliationId, number))
+                    .map(id -> committed.reconciliations.mismatches.find(id).orElseThrow())
+                    .toList();
+        }
+    }
+
+    /** The mismatches of a reconciliation. */
+    record Mismatches(List<Mismatch> mismatches) implements Document {
+        @Override
+        public void write(DocumentWriter out) {
+            out.number("mismatches", mismatches.size());
+        }
+    }
+
+    /** Lists the reconciliations of a tenant. */
+    record ListReconciliations(
+            @Tenant int tenant,
+            @Property(
+                            value = "The page size.",
+                            example = "100",
+                            min = 1,
+                            max = 1_000,
+                            defaultValue = "100")
+                    int limit,
+            @Property(
+                            value = "The next_cursor of the previous page.",
+                            example = "17",
+                            max = 18,
+                            pattern = "^[0-9]{1,18}$")
+                    Optional<String> cursor)
+            implements BookQuestion {
+        @Override
+        public Finding<Payments> ask(Payments committed, Moment now) {
+            List<Reconciliation> found =
+                    committed.reconciliations.byTenant.descending(
+                            tenant, cursor.map(Long::parseLong).orElse(Long.MAX_VALUE), limit + 1);
+            Optional<String> next =
+                    found.stream()
+                            .skip(limit)
+                            .findFirst()
+                            .map(one -> Long.toString(one.sequence()));
+            return new Finding.Found<>(
+                    Answer.done(
+                            new ReconciliationList(
+                                    found.stream().limit(limit).map(Reconciliation::shown).toList(),
+                                    next)));
+        }
+    }
+
+    /** A page of reconciliations. */
+    record ReconciliationList(
+            @Property("The reconciliations, newest first.")
+                    List<Reconciliation.Shown> reconciliations,
+            @Property(value = "The cursor of the next page.", example = "17")
+                    Optional<String> nextCursor)
+            implements RecordDocument {}
+}

@@ -1,0 +1,77 @@
+package io.windlass.features.payment.reconciliation;
+
+import io.windlass.features.payment.state.PaymentEvent;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Reconciliation;
+import io.windlass.features.payment.state.Reconciliations;
+import io.windlass.features.payment.state.UtcDay;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+
+/** Events of a reconciliation run. */
+public sealed interface RunEvent extends PaymentEvent {
+    /** A client started a run. */
+    @Message(value = 0x079C, format = 2)
+    record RunStarted(RunCommand.StartRun cause, UtcDay day) implements RunEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            state.reconciliations.put(run(moment), List.of());
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.created(run(moment).shown());
+        }
+
+        private Reconciliation run(Moment moment) {
+            return Reconciliation.begin(cause.tenant(), "run", day, moment);
+        }
+    }
+
+    /** The node started a nightly run. */
+    @Message(value = 0x079D, format = 2)
+    record NightStarted(RunCommand.StartNight cause) implements RunEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            state.reconciliations.nights.put(
+                    new Reconciliations.LastNight(cause.tenant(), cause.day()));
+            state.reconciliations.put(
+                    Reconciliation.begin(cause.tenant(), "nightly", cause.day(), moment),
+                    List.of());
+        }
+    }
+
+    /** A run compared further entries of the sandbox. */
+    @Message(value = 0x079E, format = 2)
+    record SpanNoted(RunCommand.NoteSpan cause) implements RunEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Reconciliation run = state.reconciliations.all.find(cause.id()).orElseThrow();
+            state.reconciliations.put(
+                    run.compared(cause.lastNanos(), cause.counts(), moment), cause.kept());
+        }
+    }
+
+    /** A run audited the ledger and ended, or tries again. */
+    @Message(value = 0x079F, format = 2)
+    record AuditNoted(RunCommand.NoteAudit cause) implements RunEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Reconciliation run = state.reconciliations.all.find(cause.id()).orElseThrow();
+            Reconciliation after =
+                    cause.mismatches()
+                            .map(count -> run.finished(new Reconciliation.Counts(0, 0, count)))
+                            .orElseGet(() -> run.retried(moment));
+            state.reconciliations.put(after, cause.kept());
+            if (after.retry().isOver()) {
+                state.announce(
+                        run.id().tenant(),
+                        run.id().reconciliationId(),
+                        "reconciliation.ended",
+                        moment);
+            }
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.windlass.features.payment.rules;
+
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentCommand;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.RiskReview;
+import io.windlass.features.payment.state.RiskRules;
+import io.windlass.features.wallet.Denomination;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+
+/** Commands of the risk check. */
+public sealed interface RiskCommand extends PaymentCommand {
+    /** Replaces the risk rules of a tenant. */
+    @Message(value = 0x0716, format = 2)
+    record PutRiskRules(RiskRules rules) implements RiskCommand {
+        /** Checks the limits: one with a misspelt currency would let every payment pass. */
+        public static Read<PutRiskRules> of(RiskRules rules, Request request) {
+            for (int i = 0; i < rules.amountLimits().size(); i++) {
+                RiskRules.AmountLimit limit = rules.amountLimits().get(i);
+                String field = "amount_limits/" + i;
+                Read<Long> units =
+                        Denomination.of(request, field + "/currency", limit.currency())
+                                .then(money -> money.units(field + "/amount", limit.amount()));
+                if (units instanceof Read.Bad<Long> bad) {
+                    return new Read.Bad<>(bad.why());
+                }
+            }
+            return Read.good(new PutRiskRules(rules));
+        }
+
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            Optional<RiskRules> before = state.risks.rules.find(rules.tenant());
+            return before.equals(Optional.of(rules))
+                    ? PaymentCommand.done(rules)
+                    : Outcome.logged(new RiskEvent.RiskRulesPut(this, before.isEmpty()));
+        }
+    }
+
+    /** Records an answer of the risk service. Sent by the node. */
+    @Message(value = 0x0717, format = 2)
+    record NoteReview(Payment.Id id, int attempt, RiskReview.Decision decision, String result)
+            implements RiskCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            boolean isAwaited =
+                    state.risks
+                            .reviews
+                            .find(id)
+                            .filter(review -> review.retry().attempts() == attempt)
+                            .isPresent();
+            return isAwaited
+                    ? Outcome.logged(new RiskEvent.ReviewNoted(this))
+                    : PaymentCommand.nothing();
+        }
+    }
+}

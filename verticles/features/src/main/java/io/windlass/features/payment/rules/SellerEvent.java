@@ -1,0 +1,128 @@
+package io.windlass.features.payment.rules;
+
+import io.windlass.features.payment.state.Ledger;
+import io.windlass.features.payment.state.PaymentEvent;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.PendingTransfer;
+import io.windlass.features.payment.state.Seller;
+import io.windlass.features.payment.state.StripeTransfer;
+import io.windlass.features.wallet.AccountOrder;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.DeferringEvent;
+import io.windlass.kernel.rule.Moment;
+import java.util.function.BooleanSupplier;
+
+/** Events of sellers and payouts. */
+public sealed interface SellerEvent extends PaymentEvent {
+    /**
+     * A seller was added or changed.
+     *
+     * @param isNew whether the event creates it
+     */
+    @Message(value = 0x0781, version = 2, format = 2)
+    record SellerPut(SellerCommand.PutSeller cause, boolean isNew)
+            implements SellerEvent, DeferringEvent<Payments> {
+        @Override
+        public BooleanSupplier awaited(Payments committed, Moment moment) {
+            return AccountOrder.opened(committed.channels(), moment.partition());
+        }
+
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            if (!cause.stripeAccount().equals(StripeTransfer.destination(state, cause.id()))) {
+                state.destinations.put(
+                        new StripeTransfer.Destination(cause.id(), cause.stripeAccount()));
+            }
+            Seller seller = cause.seller();
+            if (isNew) {
+                state.ledger.open(
+                        seller.id().tenant(), Ledger.accounts(seller), seller.money(), moment);
+                state.sellers.put(seller);
+            } else {
+                Seller before = state.sellers.find(cause.id()).orElseThrow();
+                state.sellers.put(
+                        seller.plus(before.pending(), before.payable(), before.paidOut()));
+            }
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            Seller.Shown shown = cause.seller().shown(cause.stripeAccount());
+            return isNew ? Answer.created(shown) : Answer.done(shown);
+        }
+    }
+
+    /**
+     * A payout began.
+     *
+     * @param amount minor units
+     */
+    @Message(value = 0x0789, version = 2, format = 2)
+    record PayoutBegun(SellerCommand.PayOut cause, long amount) implements SellerEvent {
+        private static final long BANK_NANOS = 1_000_000_000L;
+
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Seller seller = seller(state);
+            state.sellers.put(seller.plus(0, -amount, 0));
+            state.payouts.put(payout(moment));
+            String destination = StripeTransfer.destination(state, seller.id());
+            if (cause.isStripe() && !destination.isEmpty()) {
+                Retry notYet = new Retry(0, moment.timeNanos(), Retry.NEVER);
+                state.transfers.put(new StripeTransfer(cause.id(), destination, notYet, ""));
+            }
+            state.ledger
+                    .entry(cause.id().tenant(), seller.money(), moment)
+                    .move(
+                            Ledger.PAYABLE + cause.sellerId(),
+                            Ledger.BANK + seller.money().code(),
+                            amount);
+        }
+
+        private Seller seller(Payments state) {
+            return state.sellers
+                    .find(new Seller.Id(cause.id().tenant(), cause.sellerId()))
+                    .orElseThrow();
+        }
+
+        private Payout payout(Moment moment) {
+            return new Payout(
+                    cause.id(),
+                    cause.sellerId(),
+                    amount,
+                    Payout.Status.PROCESSING,
+                    moment.timeNanos() + BANK_NANOS,
+                    moment.sequence());
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.created(payout(moment).shown(state));
+        }
+    }
+
+    /** A payout without a Stripe transfer was completed. */
+    @Message(value = 0x078B, format = 2)
+    record PayoutEnded(SellerCommand.EndPayout cause) implements SellerEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            state.end(cause.id(), Payout.Status.PAID, moment);
+        }
+    }
+
+    /** A transfer that the wallet has refused is ordered again. */
+    @Message(value = 0x078D, format = 2)
+    record PostedAgain(SellerCommand.PostAgain cause) implements SellerEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            PendingTransfer posting = state.postings.find(cause.id()).orElseThrow();
+            Retry waiting =
+                    new Retry(
+                            posting.retry().attempts(), posting.retry().firstNanos(), Retry.NEVER);
+            state.ledger.send(posting.with(waiting), moment);
+        }
+    }
+}

@@ -1,0 +1,289 @@
+package io.windlass.features.payment.rules;
+
+import io.windlass.features.payment.state.Order;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.Payment.Status;
+import io.windlass.features.payment.state.PaymentCommand;
+import io.windlass.features.payment.state.PaymentRejection;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.Seller;
+import io.windlass.features.payment.state.StripeSession;
+import io.windlass.features.wallet.AmountType;
+import io.windlass.features.wallet.Denomination;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.Since;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Commands of shops. */
+public sealed interface ShopCommand extends PaymentCommand {
+    /** The lifetime of a checkout page. */
+    long PAGE_NANOS = 3_600_000_000_000L;
+
+    /** The highest amount, so that fees and sums are exact. */
+    long AMOUNT_MAX = 100_000_000_000_000L;
+
+    /** Reads a positive amount in the seller's currency. */
+    static Read<Long> amount(Seller seller, String field, String text) {
+        Read<Long> read = seller.money().units(field, text);
+        if (read instanceof Read.Good<Long> units
+                && (units.value() == 0 || units.value() > AMOUNT_MAX)) {
+            return Read.bad(
+                    FieldType.INVALID_FIELD,
+                    field,
+                    field
+                            + " must be more than 0 and at most "
+                            + seller.money().format(AMOUNT_MAX));
+        }
+        return read;
+    }
+
+    /**
+     * Opens a payment.
+     *
+     * @param token the secret part of the checkout URL
+     * @param secret the key that signs the sandbox's webhooks
+     * @param isStripe whether the buyer pays at Stripe
+     */
+    @Message(value = 0x0702, version = 2, format = 2)
+    record OpenPayment(
+            Payment.Id id,
+            Payment.Buyer buyer,
+            List<Order.Wanted> orders,
+            String token,
+            String secret,
+            @Since(2) boolean isStripe)
+            implements ShopCommand {
+        @Override
+        public boolean isOpening() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            return decide(state, moment, Optional.empty());
+        }
+
+        /** Decides as if the seller {@code added} existed. */
+        Outcome<Payments> decide(Payments state, Moment moment, Optional<Seller> added) {
+            Optional<Payment> before = state.payments.find(id);
+            if (before.isPresent()) {
+                return isSame(before.get())
+                        ? PaymentCommand.done(state.shown(before.get(), moment.position()))
+                        : Outcome.refused(PaymentRejection.PAYMENT_EXISTS_DIFFERENT);
+            }
+            Set<String> ids = new HashSet<>();
+            if (orders.isEmpty() || !orders.stream().allMatch(one -> ids.add(one.orderId()))) {
+                return Outcome.answered(
+                        new Malformed(
+                                FieldType.INVALID_FIELD,
+                                "orders",
+                                "orders needs at least one order, and distinct order ids"));
+            }
+            return orders.stream()
+                    .flatMap(order -> refusal(order, state, added).stream())
+                    .findFirst()
+                    .orElseGet(() -> checkRisk(state, moment, added));
+        }
+
+        private Outcome<Payments> checkRisk(Payments state, Moment moment, Optional<Seller> added) {
+            Denomination money = added.map(Seller::money).orElseGet(() -> money(state));
+            Optional<String> rule = state.risks.brokenRule(made(money, moment));
+            return rule.isEmpty()
+                    ? Outcome.logged(new ShopEvent.PaymentOpened(this))
+                    : Outcome.answered(
+                            Answer.rejected(
+                                    PaymentRejection.RISK_REJECTED,
+                                    out -> out.text("rule", rule.get())));
+        }
+
+        private boolean isSame(Payment payment) {
+            return payment.buyer().equals(buyer)
+                    && payment.orders().stream()
+                            .map(one -> wanted(payment, one))
+                            .toList()
+                            .equals(orders.stream().map(one -> wanted(payment, one)).toList());
+        }
+
+        private static String wanted(Payment payment, Order order) {
+            return order.orderId()
+                    + "\n"
+                    + order.sellerId()
+                    + "\n"
+                    + order.amount()
+                    + payment.money().code();
+        }
+
+        private static String wanted(Payment payment, Order.Wanted order) {
+            return order.orderId()
+                    + "\n"
+                    + order.sellerId()
+                    + "\n"
+                    + (payment.money().units("amount", order.amount())
+                                    instanceof Read.Good<Long> good
+                            ? good.value()
+                            : "")
+                    + order.currency();
+        }
+
+        private Optional<Outcome<Payments>> refusal(
+                Order.Wanted order, Payments state, Optional<Seller> added) {
+            Seller.Id sellerId = new Seller.Id(id.tenant(), order.sellerId());
+            Optional<Seller> seller =
+                    state.sellers
+                            .find(sellerId)
+                            .or(() -> added.filter(one -> one.id().equals(sellerId)));
+            if (seller.isEmpty()) {
+                return Optional.of(Outcome.refused(PaymentRejection.SELLER_NOT_FOUND));
+            }
+            boolean isTaken =
+                    state.places
+                            .find(new Order.Id(id.tenant(), order.orderId()))
+                            .flatMap(place -> state.payments.find(place.payment()))
+                            .filter(other -> other.isOpen() || other.isPaid())
+                            .isPresent();
+            if (isTaken) {
+                return Optional.of(Outcome.refused(PaymentRejection.ORDER_IN_PAYMENT));
+            }
+            if (!order.currency().equals(seller.get().money().code())
+                    || !order.currency().equals(orders.get(0).currency())) {
+                return Optional.of(Outcome.refused(PaymentRejection.CURRENCY_MISMATCH));
+            }
+            if (seller.get().isFull()) {
+                return Optional.of(Outcome.refused(PaymentRejection.SELLER_FULL));
+            }
+            return amount(seller.get(), "amount", order.amount()) instanceof Read.Bad<Long> bad
+                    ? Optional.of(Outcome.answered(bad.why()))
+                    : Optional.empty();
+        }
+
+        /** The payment, whose amounts have been checked. */
+        Payment made(Payments state, Moment moment) {
+            return made(money(state), moment);
+        }
+
+        private Payment made(Denomination money, Moment moment) {
+            long now = moment.timeNanos();
+            long end = now + PAGE_NANOS;
+            return new Payment(
+                    id,
+                    buyer,
+                    money,
+                    Status.REQUIRES_ACTION,
+                    new Payment.Checkout(token, secret, now, end, false, 0),
+                    orders.stream().map(order -> order.in(money)).toList(),
+                    List.of(),
+                    new Retry(0, now, isStripe ? Retry.NEVER : end));
+        }
+
+        private Denomination money(Payments state) {
+            return state.sellers
+                    .find(new Seller.Id(id.tenant(), orders.get(0).sellerId()))
+                    .orElseThrow()
+                    .money();
+        }
+    }
+
+    /** Cancels an unpaid payment. */
+    @Message(value = 0x0703, format = 2)
+    record CancelPayment(Payment.Id id) implements ShopCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            Optional<Payment> found = state.payments.find(id);
+            if (found.isEmpty()) {
+                return Outcome.refused(PaymentRejection.PAYMENT_NOT_FOUND);
+            }
+            if (found.get().status() == Status.CANCELLED) {
+                return PaymentCommand.done(state.shown(found.get(), moment.position()));
+            }
+            return found.get().status() == Status.REQUIRES_ACTION
+                    ? Outcome.logged(new ShopEvent.PaymentCancelled(this))
+                    : Outcome.refused(PaymentRejection.PAYMENT_NOT_OPEN);
+        }
+    }
+
+    /** Refunds an order, or a part of it. */
+    @Message(value = 0x0707, format = 2)
+    record RefundOrder(
+            Refund.Id id,
+            @Property(value = "The payment.", example = "p-1", code = "invalid-id")
+                    String paymentId,
+            @Property(value = "The order.", example = "o-1", code = "invalid-id") String orderId,
+            @Property(value = "The amount.", example = "10.00", type = AmountType.class)
+                    String amount)
+            implements ShopCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            Optional<Payment> payment = state.payments.find(new Payment.Id(id.tenant(), paymentId));
+            if (payment.isEmpty()) {
+                return Outcome.refused(PaymentRejection.PAYMENT_NOT_FOUND);
+            }
+            Optional<Order> order = payment.get().order(orderId);
+            if (order.isEmpty()) {
+                return Outcome.refused(PaymentRejection.ORDER_NOT_FOUND);
+            }
+            Seller seller = state.seller(payment.get(), order.get());
+            Read<Long> units = ShopCommand.amount(seller, "amount", amount);
+            if (units instanceof Read.Bad<Long> bad) {
+                return Outcome.answered(bad.why());
+            }
+            Refund refund = new Refund(id, paymentId, orderId, ((Read.Good<Long>) units).value());
+            Optional<Refund> before = state.refunds.find(id);
+            if (before.isPresent()) {
+                Refund first = before.get();
+                return refund.equals(
+                                new Refund(
+                                        id,
+                                        first.paymentId(),
+                                        first.orderIn(payment.get()),
+                                        first.amount()))
+                        ? repeated(state, refund)
+                        : Outcome.refused(PaymentRejection.REFUND_EXISTS_DIFFERENT);
+            }
+            if (!payment.get().isPaid()) {
+                return Outcome.refused(PaymentRejection.PAYMENT_NOT_PAID);
+            }
+            return refund.amount() > order.get().left()
+                    ? Outcome.refused(PaymentRejection.REFUND_TOO_LARGE)
+                    : Outcome.logged(new ShopEvent.OrderRefunded(this, refund.amount()));
+        }
+
+        /** Answers a repeated refund, and asks Stripe again if it was given up. */
+        private Outcome<Payments> repeated(Payments state, Refund refund) {
+            Optional<StripeSession.Refunding> open = state.refunding.find(id);
+            return open.filter(one -> one.retry().isOver()).isPresent()
+                    ? Outcome.logged(new StripeEvent.RefundAskedAgain(this, refund.amount()))
+                    : PaymentCommand.done(refund.shown(state));
+        }
+    }
+
+    /** Makes the seller's share of an order payable. */
+    @Message(value = 0x0708, format = 2)
+    record DeliverOrder(Order.Id id) implements ShopCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            Optional<Order.Place> place = state.places.find(id);
+            if (place.isEmpty()) {
+                return Outcome.refused(PaymentRejection.ORDER_NOT_FOUND);
+            }
+            Payment payment = state.payments.find(place.get().payment()).orElseThrow();
+            if (!payment.isPaid()) {
+                return Outcome.refused(PaymentRejection.PAYMENT_NOT_PAID);
+            }
+            return payment.order(id.orderId()).orElseThrow().isDelivered()
+                    ? PaymentCommand.done(ShopEvent.delivery(payment, id))
+                    : Outcome.logged(new ShopEvent.OrderDelivered(this));
+        }
+    }
+}

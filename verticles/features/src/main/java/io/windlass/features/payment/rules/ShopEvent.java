@@ -1,0 +1,146 @@
+package io.windlass.features.payment.rules;
+
+import io.windlass.features.payment.state.Income;
+import io.windlass.features.payment.state.Ledger;
+import io.windlass.features.payment.state.Order;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentEvent;
+import io.windlass.features.payment.state.PaymentOutcome;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.Seller;
+import io.windlass.features.payment.state.StripeSession;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.rule.Moment;
+
+/** Events caused by shops. */
+public sealed interface ShopEvent extends PaymentEvent {
+    /** A payment was opened. */
+    @Message(value = 0x0782, version = 2, format = 2)
+    record PaymentOpened(ShopCommand.OpenPayment cause) implements ShopEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Payment payment = cause.made(state, moment);
+            state.payments.put(payment);
+            state.pages.put(new Payments.Page(cause.token(), cause.id()));
+            state.risks.admit(payment);
+            if (cause.isStripe()) {
+                Retry first = Retry.now(moment.timeNanos());
+                boolean waits = state.risks.reviews.contains(cause.id());
+                state.sessions.put(StripeSession.of(cause.id(), waits ? first.done() : first));
+            }
+            payment.orders()
+                    .forEach(
+                            order ->
+                                    state.places.put(
+                                            new Order.Place(
+                                                    new Order.Id(
+                                                            cause.id().tenant(), order.orderId()),
+                                                    cause.id().paymentId())));
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.created(state.shown(cause.made(state, moment), moment.position()));
+        }
+    }
+
+    /** An unpaid payment was cancelled. */
+    @Message(value = 0x0783, format = 2)
+    record PaymentCancelled(ShopCommand.CancelPayment cause) implements ShopEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            state.cancel(state.payments.find(cause.id()).orElseThrow(), moment);
+            state.tell(cause.id(), PaymentOutcome.News.ENDED, moment);
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            Payment payment = state.payments.find(cause.id()).orElseThrow();
+            return Answer.done(state.shown(payment, moment.position()));
+        }
+    }
+
+    /**
+     * A buyer was refunded.
+     *
+     * @param amount minor units
+     */
+    @Message(value = 0x0787, format = 2)
+    record OrderRefunded(ShopCommand.RefundOrder cause, long amount) implements ShopEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            int tenant = cause.id().tenant();
+            Payment payment =
+                    state.payments.find(new Payment.Id(tenant, cause.paymentId())).orElseThrow();
+            new Income(state, payment, moment)
+                    .refund(payment.order(cause.orderId()).orElseThrow(), refund());
+        }
+
+        private Refund refund() {
+            return new Refund(cause.id(), cause.paymentId(), cause.orderId(), amount);
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.created(refund().shown(state));
+        }
+    }
+
+    /** An order has reached its buyer: the seller can be paid. */
+    @Message(value = 0x0788, format = 2)
+    record OrderDelivered(ShopCommand.DeliverOrder cause) implements ShopEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Payment payment = payment(state);
+            Order order = payment.order(cause.id().orderId()).orElseThrow();
+            Seller seller = state.seller(payment, order);
+            Order after = order.delivered(seller.fee());
+            long left = order.left();
+            long fee = after.fee();
+            state.payments.put(payment.with(after));
+            state.sellers.put(seller.plus(-left, left - fee, 0));
+            String pending = Ledger.PENDING + order.sellerId();
+            state.ledger
+                    .entry(cause.id().tenant(), payment.money(), moment)
+                    .move(pending, Ledger.PAYABLE + order.sellerId(), left - fee)
+                    .move(pending, Ledger.FEES + payment.money().code(), fee);
+        }
+
+        private Payment payment(Payments state) {
+            Order.Place place = state.places.find(cause.id()).orElseThrow();
+            return state.payments.find(place.payment()).orElseThrow();
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.done(delivery(payment(state), cause.id()));
+        }
+    }
+
+    /** A delivered order. */
+    record Delivery(
+            Order.Id id,
+            @Property(value = "Its payment.", example = "p-1") String paymentId,
+            @Property(value = "The seller.", example = "s1") String sellerId,
+            @Property(value = "DELIVERED, or REFUNDED.", example = "DELIVERED") String status,
+            @Property(value = "The amount.", example = "30.00") String amount,
+            @Property(value = "The fee on the unrefunded part.", example = "0.75") String fee)
+            implements RecordDocument {}
+
+    /** The answer for a delivered order. */
+    static Delivery delivery(Payment payment, Order.Id id) {
+        Order order = payment.order(id.orderId()).orElseThrow();
+        return new Delivery(
+                id,
+                payment.id().paymentId(),
+                order.sellerId(),
+                order.status(true),
+                payment.money().format(order.amount()),
+                payment.money().format(order.fee()));
+    }
+}

@@ -1,0 +1,126 @@
+package io.windlass.features.payment.rules;
+
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentCommand;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.StripeNews;
+import io.windlass.features.payment.state.StripeSession;
+import io.windlass.kernel.effect.JsonMembers;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.Since;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+
+/** Commands that record Stripe's answers and webhooks. */
+public sealed interface StripeCommand extends PaymentCommand {
+    /** The attempt number that marks a webhook. */
+    int MESSAGE = -1;
+
+    /**
+     * Records an answer or a webhook about a session.
+     *
+     * @param attempt the number of the request; {@link #MESSAGE} for a webhook
+     * @param isAnswered whether Stripe has answered
+     * @param isRefused whether Stripe refused the request
+     * @param reason why the request or the payment failed; empty otherwise
+     */
+    @Message(value = 0x0712, version = 2, format = 2)
+    record NoteSession(
+            Payment.Id id,
+            int attempt,
+            boolean isAnswered,
+            boolean isRefused,
+            StripeNews news,
+            @Since(2) String reason)
+            implements StripeCommand {
+        /** The command for a webhook of a {@code type}. */
+        public static NoteSession ofWebhook(Payment.Id id, String type, JsonMembers session) {
+            StripeNews news = StripeNews.of(session);
+            return type.equals("checkout.session.async_payment_failed")
+                    ? new NoteSession(
+                            id, MESSAGE, true, false, news.failed(), "the debit has failed")
+                    : new NoteSession(id, MESSAGE, true, false, news, "");
+        }
+
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            Optional<StripeSession> session = state.sessions.find(id);
+            return session.isPresent()
+                            && isNews(session.get(), state.payments.find(id).orElseThrow())
+                    ? Outcome.logged(new StripeEvent.SessionNoted(this))
+                    : PaymentCommand.nothing();
+        }
+
+        private boolean isNews(StripeSession session, Payment payment) {
+            if (payment.isBooked()) {
+                return false;
+            }
+            if (attempt != MESSAGE) {
+                return session.retry().attempts() == attempt;
+            }
+            // Another installation on the same Stripe account may use the same payment id.
+            if (!session.sessionId().equals(news.sessionId())) {
+                return false;
+            }
+            return news.isPaid()
+                    || (news.isExpired() && payment.isOpen())
+                    || (news.isComplete() && payment.status() == Payment.Status.REQUIRES_ACTION);
+        }
+    }
+
+    /**
+     * Notes whether Stripe has made a refund.
+     *
+     * @param isAbsent whether Stripe lacks the refund, so that it may be requested anew
+     */
+    @Message(value = 0x0713, version = 2, format = 2)
+    record NoteRefund(
+            Refund.Id id,
+            int attempt,
+            boolean isDone,
+            @Property(value = "", max = 80) String result,
+            @Since(2) boolean isAbsent)
+            implements StripeCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            return state.refunding
+                            .find(id)
+                            .filter(one -> one.retry().attempts() == attempt)
+                            .isPresent()
+                    ? Outcome.logged(new StripeEvent.RefundNoted(this))
+                    : PaymentCommand.nothing();
+        }
+    }
+
+    /** Records Stripe's answer about the transfer of a payout. */
+    @Message(value = 0x0718, format = 2)
+    record NotePayout(Payout.Id id, int attempt, StripeAnswer answer) implements StripeCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            boolean isAwaited =
+                    state.transfers
+                            .find(id)
+                            .filter(transfer -> transfer.retry().attempts() == attempt)
+                            .isPresent();
+            return isAwaited
+                    ? Outcome.logged(new StripeEvent.PayoutNoted(this))
+                    : PaymentCommand.nothing();
+        }
+    }
+
+    /** Answers a repeated payout, and asks Stripe again if its transfer was given up. */
+    @Message(value = 0x071D, format = 2)
+    record ResumeTransfer(Payout.Id id) implements StripeCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            Payout payout = state.payouts.find(id).orElseThrow();
+            return payout.isStuck(state)
+                    ? Outcome.logged(new StripeEvent.TransferResumed(this))
+                    : PaymentCommand.done(payout.shown(state));
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.windlass.features.payment.sandbox;
+
+import io.windlass.features.payment.state.Card;
+import io.windlass.features.payment.state.Income;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.Payment.Status;
+import io.windlass.features.payment.state.PaymentEvent;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.PendingTransfer;
+import io.windlass.features.payment.state.PendingWebhook;
+import io.windlass.features.payment.state.SettlementItem;
+import io.windlass.features.payment.state.StripeSession;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+
+/** Events of the sandbox's page, its webhooks and look-ups. */
+public sealed interface ProviderEvent extends PaymentEvent {
+    /** A card was used at the sandbox, which charges a payment once. */
+    @Message(value = 0x0784, format = 2)
+    record CardUsed(ProviderCommand.UseCard cause) implements ProviderEvent {
+        private static final long FIRST_LOOK_NANOS = 2_000_000_000L;
+
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Payment payment = cause.payment(state).orElseThrow();
+            long now = moment.timeNanos();
+            if (cause.card() == Card.DECLINED) {
+                state.payments.put(
+                        payment.with(payment.status(), now, "declined", payment.retry()));
+                return;
+            }
+            boolean isSilent = cause.card() == Card.TIMES_OUT;
+            state.payments.put(
+                    payment.with(payment.checkout().charged(now))
+                            .with(
+                                    isSilent ? Status.UNKNOWN : Status.PROCESSING,
+                                    now,
+                                    isSilent ? "no answer in time" : "card accepted",
+                                    new Retry(0, now, now + FIRST_LOOK_NANOS)));
+            state.sandbox.put(
+                    SettlementItem.of(
+                            payment.id().tenant(),
+                            SettlementItem.Kind.CHARGE,
+                            payment.id().paymentId(),
+                            payment.money(),
+                            payment.amount(),
+                            now));
+            if (!isSilent) {
+                tell(state, 1, payment.id(), "payment.processing", moment);
+                tell(state, 2, payment.id(), ProviderCommand.PAID, moment);
+            }
+        }
+
+        private static void tell(
+                Payments state, int index, Payment.Id id, String event, Moment moment) {
+            state.parcels.put(
+                    new PendingWebhook(
+                            new PendingTransfer.Id(moment.sequence(), index),
+                            true,
+                            id.tenant(),
+                            id.paymentId(),
+                            event,
+                            Retry.now(moment.timeNanos())));
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.done(state.view(cause.payment(state).orElseThrow(), moment));
+        }
+    }
+
+    /** A webhook confirmed a charge. */
+    @Message(value = 0x0785, format = 2)
+    record NoticeTaken(ProviderCommand.TakeNotice cause) implements ProviderEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            new Income(state, state.payments.find(cause.id()).orElseThrow(), moment).take("paid");
+        }
+    }
+
+    /** A payment was looked up and takes the provider's status. */
+    @Message(value = 0x0786, format = 2)
+    record LookedUp(ProviderCommand.LookUp cause) implements ProviderEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Payment payment = state.payments.find(cause.id()).orElseThrow();
+            long now = moment.timeNanos();
+            if (state.sessions.contains(cause.id())) {
+                state.payments.put(
+                        payment.with(payment.status(), now, "asked", payment.retry().done()));
+                state.askStripe(cause.id(), StripeSession.Step.WATCH, moment);
+            } else if (payment.checkout().isCharged()) {
+                new Income(state, payment, moment).take("paid, as the provider says when asked");
+            } else {
+                state.fail(payment, "not paid in time", moment);
+            }
+        }
+    }
+
+    /** A webhook was delivered, or is retried. */
+    @Message(value = 0x078C, format = 2)
+    record ParcelNoted(ProviderCommand.NoteParcel cause) implements ProviderEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            PendingWebhook parcel = state.parcels.find(cause.id()).orElseThrow();
+            Retry next = parcel.retry().again(moment.timeNanos(), PendingWebhook.PLAN);
+            if (cause.isDone() || next.isOver()) {
+                state.parcels.remove(cause.id());
+            } else {
+                state.parcels.put(parcel.with(next));
+            }
+        }
+    }
+
+    /** An operator restarted the look-ups of a payment. */
+    @Message(value = 0x078E, format = 2)
+    record PaymentRetried(ProviderCommand.RetryPayment cause) implements ProviderEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Payment payment = state.payments.find(cause.id()).orElseThrow();
+            state.payments.put(
+                    payment.with(
+                            payment.status(),
+                            moment.timeNanos(),
+                            "asked again: " + cause.reason(),
+                            Retry.now(moment.timeNanos())));
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            Payment payment = state.payments.find(cause.id()).orElseThrow();
+            return Answer.done(state.shown(payment, moment.position()));
+        }
+    }
+}

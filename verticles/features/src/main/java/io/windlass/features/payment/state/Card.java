@@ -1,0 +1,40 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.kernel.record.StoredCode;
+import java.util.Optional;
+
+/** The test cards of the sandbox. Only the constant is stored, never a card number. */
+public enum Card implements StoredCode {
+    /** The charge succeeds. */
+    PAYS(1, "4242424242424242"),
+    /** The charge is declined. */
+    DECLINED(2, "4000000000000002"),
+    /** The charge succeeds after the buyer confirms it. */
+    ASKS(3, "4000002760003184"),
+    /** The charge succeeds, but the provider sends no answer. */
+    TIMES_OUT(4, "4000000000000077");
+
+    private final int code;
+    private final String digits;
+
+    Card(int code, String digits) {
+        this.code = code;
+        this.digits = digits;
+    }
+
+    /** Finds a card by its number, ignoring spaces and hyphens. */
+    public static Optional<Card> of(String number) {
+        String plain = number.replaceAll("[ -]", "");
+        for (Card card : values()) {
+            if (card.digits.equals(plain)) {
+                return Optional.of(card);
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public int code() {
+        return code;
+    }
+}

@@ -1,0 +1,21 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
+
+/**
+ * A payment for programs and for the buyer's page.
+ *
+ * @param payment the data of the page
+ * @param shown the JSON answer
+ * @param providerUrl the URL of Stripe's page; empty until it is known
+ * @param isInReview whether the risk service has yet to decide
+ */
+public record CheckoutView(
+        Payment payment, Payment.Shown shown, String providerUrl, boolean isInReview)
+        implements Document {
+    @Override
+    public void write(DocumentWriter out) {
+        shown.write(out);
+    }
+}

@@ -1,0 +1,94 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The corrections booked for one entry or account. Several reconciliations may report the same
+ * difference; this row keeps it from being booked twice.
+ *
+ * @param total minor units that the provider has beyond our entry; 0 for an account
+ * @param sequence of the newest correction
+ */
+public record Correction(Id id, long total, long sequence) {
+    public static final RecordTable<Id, Correction> ROWS =
+            RecordTable.of("payment-corrections", Id.class, Correction.class);
+
+    /** Names the subject of a correction. */
+    public record Id(int tenant, String subject, String currency) {
+        static Id of(Mismatch mismatch) {
+            String subject =
+                    switch (mismatch.kind()) {
+                        case LEDGER -> mismatch.reference();
+                        case DUPLICATE -> "duplicate " + mismatch.entry().name();
+                        default -> mismatch.entry().name();
+                    };
+            return new Id(mismatch.id().tenant(), subject, mismatch.money().code());
+        }
+    }
+
+    /** The reason why a mismatch cannot be corrected, if there is one. */
+    public static Optional<PaymentRejection> refusal(Payments state, Mismatch mismatch) {
+        if (mismatch.kind() != Mismatch.Kind.LEDGER) {
+            return state.ours
+                    .find(mismatch.entry())
+                    .map(SettlementItem::money)
+                    .or(() -> unbookedPayment(state, mismatch).map(Payment::money))
+                    .filter(money -> !money.equals(mismatch.money()))
+                    .map(money -> PaymentRejection.CURRENCY_MISMATCH);
+        }
+        Reconciliation.Id run =
+                new Reconciliation.Id(mismatch.id().tenant(), mismatch.id().reconciliationId());
+        long begun = state.reconciliations.all.find(run).orElseThrow().sequence();
+        return state.reconciliations
+                .corrections
+                .find(Id.of(mismatch))
+                .filter(last -> last.sequence > begun)
+                .map(last -> PaymentRejection.MISMATCH_OUTDATED);
+    }
+
+    /** The payment that the provider reports as paid and our book still lacks. */
+    public static Optional<Payment> unbookedPayment(Payments state, Mismatch mismatch) {
+        return state.payments
+                .find(new Payment.Id(mismatch.id().tenant(), mismatch.reference()))
+                .filter(
+                        payment ->
+                                mismatch.kind() == Mismatch.Kind.STATUS && mismatch.wasUnbooked())
+                .filter(payment -> !payment.isBooked());
+    }
+
+    /** Books the part of a difference that is still open. Called by events only. */
+    public static void book(Payments state, Mismatch mismatch, Moment moment) {
+        Id id = Id.of(mismatch);
+        if (mismatch.kind() == Mismatch.Kind.LEDGER) {
+            state.reconciliations.corrections.put(new Correction(id, 0, moment.sequence()));
+            move(
+                    state,
+                    mismatch,
+                    mismatch.reference().substring(Ledger.PREFIX.length()),
+                    mismatch.difference(),
+                    moment);
+            return;
+        }
+        long bookedSince =
+                mismatch.wasUnbooked()
+                        ? state.ours.find(mismatch.entry()).map(SettlementItem::signed).orElse(0L)
+                        : 0;
+        long total = mismatch.difference() - bookedSince;
+        long corrected =
+                state.reconciliations.corrections.find(id).map(Correction::total).orElse(0L);
+        state.reconciliations.corrections.put(new Correction(id, total, moment.sequence()));
+        move(state, mismatch, Ledger.PROVIDER + id.currency, total - corrected, moment);
+    }
+
+    /** Opens the accounts first: the file may have a currency that no seller uses. */
+    private static void move(
+            Payments state, Mismatch mismatch, String from, long amount, Moment moment) {
+        int tenant = mismatch.id().tenant();
+        String to = Ledger.DIFFERENCES + mismatch.money().code();
+        state.ledger.open(tenant, List.of(from, to), mismatch.money(), moment);
+        state.ledger.entry(tenant, mismatch.money(), moment).move(from, to, amount);
+    }
+}

@@ -1,0 +1,110 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.kernel.record.RecordFollower;
+import io.windlass.kernel.record.Records;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+
+/**
+ * An index of committed rows in groups, such as tenants, each sorted by a number. Used on the
+ * partition's loop, never by rules. Its functions see texts and lists as empty.
+ *
+ * @param <R> the row
+ */
+public final class GroupIndex<R> implements RecordFollower<R> {
+    /** The group of rows that the index leaves out. */
+    static final long NONE = Long.MIN_VALUE;
+
+    private static final int ENTRY_BYTES = 72;
+
+    private final Records<?, R> records;
+    private final ToLongFunction<R> groupOf;
+    private final ToLongFunction<R> orderOf;
+    private final TreeSet<Slot> slots = new TreeSet<>();
+
+    private record Slot(long group, long order, int row) implements Comparable<Slot> {
+        @Override
+        public int compareTo(Slot other) {
+            if (group != other.group) {
+                return Long.compare(group, other.group);
+            }
+            return order != other.order
+                    ? Long.compare(order, other.order)
+                    : Integer.compare(row, other.row);
+        }
+    }
+
+    GroupIndex(Records<?, R> records, ToLongFunction<R> groupOf, ToLongFunction<R> orderOf) {
+        this.records = records;
+        this.groupOf = groupOf;
+        this.orderOf = orderOf;
+        records.follow(this);
+    }
+
+    /** The first {@code limit} rows of a group from {@code from} to {@code to}, both included. */
+    public List<R> between(long group, long from, long to, int limit) {
+        List<R> rows = new ArrayList<>();
+        for (Slot slot : range(group, from, to)) {
+            if (rows.size() == limit) {
+                break;
+            }
+            rows.add(records.at(slot.row));
+        }
+        return rows;
+    }
+
+    /** The last {@code limit} rows of a group up to {@code to}, and all that tie with them. */
+    public List<R> descending(long group, long to, int limit) {
+        List<R> rows = new ArrayList<>();
+        long last = to;
+        for (Slot slot : range(group, Long.MIN_VALUE, to).descendingSet()) {
+            if (rows.size() >= limit && slot.order != last) {
+                break;
+            }
+            rows.add(records.at(slot.row));
+            last = slot.order;
+        }
+        return rows;
+    }
+
+    /** One row for each pair of group and number. */
+    public List<R> distinct() {
+        List<R> rows = new ArrayList<>();
+        Slot slot = slots.higher(new Slot(NONE, 0, 0));
+        while (slot != null) {
+            rows.add(records.at(slot.row));
+            slot = slots.higher(new Slot(slot.group, slot.order, Integer.MAX_VALUE));
+        }
+        return rows;
+    }
+
+    private NavigableSet<Slot> range(long group, long from, long to) {
+        return slots.subSet(
+                new Slot(group, from, 0), true, new Slot(group, to, Integer.MAX_VALUE), true);
+    }
+
+    @Override
+    public void leaves(int row, R record) {
+        slots.remove(slot(row, record));
+    }
+
+    @Override
+    public void enters(int row, R record) {
+        Slot slot = slot(row, record);
+        if (slot.group != NONE) {
+            slots.add(slot);
+        }
+    }
+
+    private Slot slot(int row, R record) {
+        return new Slot(groupOf.applyAsLong(record), orderOf.applyAsLong(record), row);
+    }
+
+    @Override
+    public long memoryBytes() {
+        return (long) slots.size() * ENTRY_BYTES;
+    }
+}

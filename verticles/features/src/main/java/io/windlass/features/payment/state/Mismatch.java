@@ -1,0 +1,126 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.features.wallet.Denomination;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.Tenant;
+import java.util.Locale;
+
+/**
+ * A difference between our books and a settlement file or the ledger.
+ *
+ * @param reference the payment, refund or account
+ * @param ours our side as text; empty if the entry is missing
+ * @param theirs the other side as text; empty if the entry is missing
+ * @param difference their amount minus ours, in minor units
+ * @param resolution the action and its reason; empty while unresolved
+ */
+public record Mismatch(
+        Id id,
+        Kind kind,
+        String reference,
+        String ours,
+        String theirs,
+        long difference,
+        Denomination money,
+        String resolution) {
+    static final RecordTable<Id, Mismatch> ROWS =
+            RecordTable.of("payment-mismatches", Id.class, Mismatch.class);
+
+    /** Ends {@code theirs} if the provider reports a failure. */
+    public static final String FAILED = " failed";
+
+    /** Names a mismatch. */
+    public record Id(
+            @Tenant int tenant,
+            @Property(value = "The reconciliation.", example = "sandbox-2027-01-01-17")
+                    String reconciliationId,
+            @Property(value = "The mismatch, from 1.", example = "1") long mismatchId) {}
+
+    /** The kinds of difference. */
+    public enum Kind implements StoredCode {
+        /** Only the file has the entry. */
+        MISSING_HERE(1, "correct: the provider has an entry that the books lack"),
+        /** Only our books have the entry. */
+        MISSING_THERE(2, "accept if the file of the next day has it, else correct"),
+        /** The amounts differ. */
+        AMOUNT(3, "correct: the provider's amount counts"),
+        /** The entry succeeded on one side only. */
+        STATUS(4, "correct: the provider's status counts"),
+        /** The file has the entry more than once. */
+        DUPLICATE(5, "ask the provider: a buyer may have paid twice"),
+        /** The balance of an account differs from the sum of its payments. */
+        LEDGER(6, "look for a foreign transfer in the statement; correct restores the balance");
+
+        private final int code;
+        private final String suggestion;
+
+        Kind(int code, String suggestion) {
+            this.code = code;
+            this.suggestion = suggestion;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+
+        @Override
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        public String suggestion() {
+            return suggestion;
+        }
+    }
+
+    /** The ways to resolve a mismatch. */
+    public enum Action implements StoredCode {
+        /** The difference is booked. */
+        CORRECT(1),
+        /** No money moves. */
+        ACCEPT(2);
+
+        private final int code;
+
+        Action(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+    }
+
+    /** A mismatch that gets its id when it is stored. */
+    public static Mismatch found(
+            Kind kind,
+            String reference,
+            String ours,
+            String theirs,
+            long difference,
+            Denomination money) {
+        return new Mismatch(new Id(0, "", 0), kind, reference, ours, theirs, difference, money, "");
+    }
+
+    /** The entry that it is about. Refunds show negative amounts. */
+    SettlementItem.Id entry() {
+        boolean isRefund = ours.startsWith("-") || theirs.startsWith("-");
+        return SettlementItem.Id.of(
+                id.tenant(),
+                isRefund ? SettlementItem.Kind.REFUND : SettlementItem.Kind.CHARGE,
+                reference);
+    }
+
+    /** Whether our book lacked the entry at the time of the comparison. */
+    boolean wasUnbooked() {
+        return kind == Kind.MISSING_HERE || (kind == Kind.STATUS && !theirs.endsWith(FAILED));
+    }
+
+    public Mismatch with(Id newId, String newResolution) {
+        return new Mismatch(newId, kind, reference, ours, theirs, difference, money, newResolution);
+    }
+}

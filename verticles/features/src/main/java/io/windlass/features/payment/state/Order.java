@@ -1,0 +1,89 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.features.wallet.AmountType;
+import io.windlass.features.wallet.Denomination;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Tenant;
+
+/**
+ * The part of a payment that goes to one seller.
+ *
+ * @param refunded the refunded part of the amount
+ * @param fee the fee taken at delivery, less its refunded part
+ * @param rate the seller's fee rate at delivery, in hundredths of a percent
+ */
+public record Order(
+        String orderId,
+        String sellerId,
+        long amount,
+        long refunded,
+        boolean isDelivered,
+        long fee,
+        int rate) {
+
+    /** Names an order. */
+    public record Id(
+            @Tenant int tenant,
+            @Property(value = "The order.", example = "o-1", code = "invalid-id") String orderId) {}
+
+    /** The payment that an order belongs to. */
+    public record Place(Id id, String paymentId) {
+        public Payment.Id payment() {
+            return new Payment.Id(id.tenant(), paymentId);
+        }
+
+        static final RecordTable<Id, Place> ROWS =
+                RecordTable.of("payment-orders", Id.class, Place.class);
+    }
+
+    /** An order as a request has it. */
+    public record Wanted(
+            @Property(value = "The order.", example = "o-1", code = "invalid-id") String orderId,
+            @Property(value = "The seller.", example = "s1", code = "invalid-id") String sellerId,
+            @Property(value = "The amount.", example = "30.00", type = AmountType.class)
+                    String amount,
+            @Property(value = "The currency of the seller.", example = "USD") String currency) {
+        /** The row of this order, whose amount has been checked. */
+        public Order in(Denomination money) {
+            long units = ((Read.Good<Long>) money.units("amount", amount)).value();
+            return new Order(orderId, sellerId, units, 0, false, 0, 0);
+        }
+    }
+
+    /** An order as clients see it. */
+    record Shown(
+            @Property(value = "The order.", example = "o-1") String orderId,
+            @Property(value = "The seller.", example = "s1") String sellerId,
+            @Property(value = "The amount.", example = "30.00") String amount,
+            @Property(value = "OPEN, PAID, DELIVERED or REFUNDED.", example = "PAID") String status,
+            @Property(value = "The refunded amount.", example = "0.00") String refunded) {}
+
+    public long left() {
+        return amount - refunded;
+    }
+
+    public String status(boolean isPaid) {
+        if (!isPaid) {
+            return "OPEN";
+        }
+        if (left() == 0) {
+            return "REFUNDED";
+        }
+        return isDelivered ? "DELIVERED" : "PAID";
+    }
+
+    /** The order after a refund, with the fee recomputed on the remainder. */
+    Order refunded(long more) {
+        long all = refunded + more;
+        long newFee = isDelivered ? Seller.fee(amount - all, rate) : 0;
+        return new Order(orderId, sellerId, amount, all, isDelivered, newFee, rate);
+    }
+
+    /** The order after its delivery. */
+    public Order delivered(int newRate) {
+        return new Order(
+                orderId, sellerId, amount, refunded, true, Seller.fee(left(), newRate), newRate);
+    }
+}

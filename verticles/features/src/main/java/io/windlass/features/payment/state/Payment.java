@@ -1,0 +1,236 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.features.wallet.Denomination;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.Tenant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A payment of one or several orders.
+ *
+ * @param checkout where the buyer pays
+ * @param retry the schedule of the next look-up at the provider
+ */
+public record Payment(
+        Id id,
+        Buyer buyer,
+        Denomination money,
+        Status status,
+        Checkout checkout,
+        @Property(value = "", max = ORDERS_MAX) List<Order> orders,
+        @Property(value = "", max = ATTEMPTS_MAX) List<Attempt> attempts,
+        Retry retry) {
+    /** The highest number of orders of a payment. */
+    public static final int ORDERS_MAX = 50;
+
+    /** The number of attempts that are kept, the newest ones. */
+    static final int ATTEMPTS_MAX = 20;
+
+    public static final RecordTable<Id, Payment> ROWS =
+            RecordTable.of("payments", Id.class, Payment.class);
+
+    /** Names a payment. */
+    public record Id(
+            @Tenant int tenant,
+            @Property(value = "The payment.", example = "p-1", code = "invalid-id")
+                    String paymentId) {}
+
+    /** The person who pays. */
+    public record Buyer(
+            @Property(value = "The buyer.", example = "u1") String buyer,
+            @Property(
+                            value = "The URL that the buyer returns to.",
+                            example = "https://shop.example/thanks",
+                            max = PaymentSettings.URL_CHARS_MAX,
+                            pattern = PaymentSettings.URL_PATTERN)
+                    String returnUrl) {}
+
+    /**
+     * The page where a payment is made.
+     *
+     * @param token the secret part of the page's URL
+     * @param secret the key that signs the sandbox's webhooks
+     * @param isCharged whether the provider has taken the money
+     * @param chargedAtNanos the time of the charge
+     */
+    public record Checkout(
+            String token,
+            String secret,
+            long createdAtNanos,
+            long expiresAtNanos,
+            boolean isCharged,
+            long chargedAtNanos) {
+        public Checkout charged(long nanos) {
+            return new Checkout(token, secret, createdAtNanos, expiresAtNanos, true, nanos);
+        }
+    }
+
+    /** One result in the history of a payment. */
+    public record Attempt(
+            @Property(value = "The time.", example = "2027-01-01T09:00:00Z") long timeNanos,
+            @Property(value = "The result.", example = "declined") String result,
+            long retryAtNanos) {
+        private static final int RESULT_CHARS_MAX = 80;
+
+        /** Cuts a text from outside to the length that rows keep. */
+        public static String shortened(String result) {
+            if (result.length() <= RESULT_CHARS_MAX) {
+                return result;
+            }
+            boolean splitsPair = Character.isLowSurrogate(result.charAt(RESULT_CHARS_MAX));
+            return result.substring(0, splitsPair ? RESULT_CHARS_MAX - 1 : RESULT_CHARS_MAX);
+        }
+    }
+
+    /** The state of a payment. */
+    public enum Status implements StoredCode {
+        /** The buyer has to pay. */
+        REQUIRES_ACTION(1),
+        /** The provider accepted the card and has not confirmed the charge. */
+        PROCESSING(2),
+        /** The provider confirmed the charge. */
+        SUCCEEDED(3),
+        /** The time to pay ran out, or the payment was refused. */
+        FAILED(4),
+        /** The shop cancelled the payment. */
+        CANCELLED(5),
+        /** The provider has not answered: perhaps the buyer has paid. */
+        UNKNOWN(6);
+
+        private final int code;
+
+        Status(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+
+        @Override
+        public String word() {
+            return name();
+        }
+    }
+
+    /** An attempt as clients see it. */
+    record ShownAttempt(
+            @Property(value = "The time.", example = "2027-01-01T09:00:00Z") String time,
+            @Property(value = "The result.", example = "declined") String result,
+            @Property(value = "The time of the next attempt.", example = "2027-01-01T09:00:02Z")
+                    Optional<String> retryAt) {}
+
+    /** A payment as clients see it. */
+    public record Shown(
+            Id id,
+            @Property("The status.") Status status,
+            @Property(value = "The sum of its orders.", example = "30.00") String amount,
+            @Property(value = "The currency.", example = "USD") String currency,
+            @Property(value = "The buyer.", example = "u1") String buyer,
+            @Property(
+                            value = "The URL of the checkout page.",
+                            example = "http://localhost:8080/sandbox")
+                    String checkoutUrl,
+            @Property(value = "The expiry of that page.", example = "2027-01-01T10:00:00Z")
+                    String expiresAt,
+            @Property(value = "The refunded amount.", example = "0.00") String refunded,
+            @Property("The orders.") List<Order.Shown> orders,
+            @Property("The latest results, oldest first.") List<ShownAttempt> attempts,
+            @Property(value = "The log position of this answer.", example = "1:17") String position)
+            implements RecordDocument {
+        /** A copy without its lists, which can be long. */
+        public Shown summary() {
+            return new Shown(
+                    id,
+                    status,
+                    amount,
+                    currency,
+                    buyer,
+                    checkoutUrl,
+                    expiresAt,
+                    refunded,
+                    List.of(),
+                    List.of(),
+                    position);
+        }
+    }
+
+    public long createdAtNanos() {
+        return checkout.createdAtNanos();
+    }
+
+    public long amount() {
+        return orders.stream().mapToLong(Order::amount).sum();
+    }
+
+    public boolean isPaid() {
+        return status == Status.SUCCEEDED;
+    }
+
+    /** The refunded amount. */
+    public long refunded() {
+        return orders.stream().mapToLong(Order::refunded).sum();
+    }
+
+    /** Whether the charge is in our books, even if it was refunded. */
+    public boolean isBooked() {
+        return isPaid() || refunded() > 0;
+    }
+
+    /** Whether the payment has no final status yet. */
+    public boolean isOpen() {
+        return status == Status.REQUIRES_ACTION || isAwaited();
+    }
+
+    public boolean isAwaited() {
+        return status == Status.PROCESSING || status == Status.UNKNOWN;
+    }
+
+    public Optional<Order> order(String orderId) {
+        return orders.stream().filter(one -> one.orderId().equals(orderId)).findFirst();
+    }
+
+    public Payment with(Order changed) {
+        List<Order> all =
+                orders.stream()
+                        .map(one -> one.orderId().equals(changed.orderId()) ? changed : one)
+                        .toList();
+        return new Payment(id, buyer, money, status, checkout, all, attempts, retry);
+    }
+
+    public Payment with(Checkout changed) {
+        return new Payment(id, buyer, money, status, changed, orders, attempts, retry);
+    }
+
+    /** Adds an attempt and schedules the next look-up at the sandbox. */
+    public Payment with(Status now, long timeNanos, String result, Retry next) {
+        return with(now, new Attempt(timeNanos, result, next.nextNanos()), next);
+    }
+
+    /** Adds an attempt whose retry another row schedules. */
+    public Payment with(Status now, Attempt attempt) {
+        return with(now, attempt, retry);
+    }
+
+    private Payment with(Status now, Attempt attempt, Retry next) {
+        List<Attempt> all = new ArrayList<>(attempts);
+        all.add(attempt);
+        int first = Math.max(0, all.size() - ATTEMPTS_MAX);
+        return new Payment(
+                id,
+                buyer,
+                money,
+                now,
+                checkout,
+                orders,
+                List.copyOf(all.subList(first, all.size())),
+                next);
+    }
+}

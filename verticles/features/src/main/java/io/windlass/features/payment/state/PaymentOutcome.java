@@ -1,0 +1,89 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.channel.Arrival;
+import io.windlass.kernel.channel.Channels;
+import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.StoredCodes;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An outcome of a {@code PaymentOrder}: subject text | news u8 | refusal u16 | amount u64.
+ *
+ * @param subject the key from the order
+ * @param refusal the rejection number; 0 if the payment was opened
+ * @param amount the refund in minor units
+ */
+public record PaymentOutcome(String subject, News news, int refusal, long amount) {
+    private static final StoredCodes<News> CODES = StoredCodes.of(News.class);
+
+    /** The kinds of outcome. */
+    public enum News implements StoredCode {
+        /** The buyer can pay. */
+        OPENED(1),
+        /** The payment was not opened. */
+        REFUSED(2),
+        /** The buyer has paid. */
+        PAID(3),
+        /** The payment failed or was cancelled. */
+        ENDED(4),
+        /** The payment was cancelled or refunded as ordered. */
+        GIVEN_BACK(5);
+
+        private final int code;
+
+        News(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+    }
+
+    /** A command of the ordering feature, which payments write but never decide. */
+    private record Telling(int type, Arrival arrival, PaymentOutcome outcome)
+            implements Command<Payments> {
+        @Override
+        public void write(Sink sink) {
+            arrival.write(sink);
+            outcome.write(sink);
+        }
+
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            throw new Invariant("the orderer decides on the outcome of its order");
+        }
+    }
+
+    /** The reason of a refusal; empty for other outcomes. */
+    public Optional<Rejection> rejection() {
+        return Stream.<Rejection>of(PaymentRejection.values())
+                .filter(one -> one.number() == refusal)
+                .findFirst();
+    }
+
+    /** Sends this outcome to {@code orderer} as its command number {@code answer}. */
+    public void send(Channels channels, Moment moment, int orderer, int answer) {
+        channels.send(moment, orderer, arrival -> new Telling(answer, arrival, this));
+    }
+
+    /** Writes the wire form. */
+    public void write(Sink sink) {
+        sink.text(subject).u8(news.code()).u16(refusal).u64(amount);
+    }
+
+    /** Reads the wire form. */
+    public static PaymentOutcome read(Source source) {
+        return new PaymentOutcome(
+                source.text(), CODES.get(source.u8()), source.u16(), source.u64());
+    }
+}

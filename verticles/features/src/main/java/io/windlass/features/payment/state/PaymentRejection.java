@@ -1,0 +1,43 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.kernel.answer.Rejection;
+
+/** Reasons to refuse, in order of precedence. */
+public enum PaymentRejection implements Rejection {
+    SELLER_NOT_FOUND(1_701, 404, Retry.NEVER, "There is no seller with this id"),
+    PAYMENT_NOT_FOUND(1_702, 404, Retry.NEVER, "There is no payment with this id"),
+    ORDER_NOT_FOUND(1_703, 404, Retry.NEVER, "There is no such order"),
+    PAYOUT_NOT_FOUND(1_704, 404, Retry.NEVER, "There is no payout with this id"),
+    CHECKOUT_NOT_FOUND(1_705, 404, Retry.NEVER, "There is no such page"),
+    MISMATCH_NOT_FOUND(1_706, 404, Retry.NEVER, "There is no such mismatch"),
+    RECONCILIATION_NOT_FOUND(1_707, 404, Retry.NEVER, "There is no such reconciliation"),
+    INVALID_SIGNATURE(1_708, 403, Retry.NEVER, "The message is not signed by the provider"),
+    SELLER_EXISTS_DIFFERENT(1_709, 409, Retry.NEVER, "The seller has another currency"),
+    PAYMENT_EXISTS_DIFFERENT(1_710, 409, Retry.NEVER, "The id belongs to another payment"),
+    REFUND_EXISTS_DIFFERENT(1_711, 409, Retry.NEVER, "The id belongs to another refund"),
+    PAYOUT_EXISTS_DIFFERENT(1_712, 409, Retry.NEVER, "The id belongs to another payout"),
+    ORDER_IN_PAYMENT(1_713, 409, Retry.NEVER, "Another payment of the order is open or paid"),
+    CURRENCY_MISMATCH(1_714, 422, Retry.NEVER, "The currency differs from that of the seller"),
+    PAYMENT_NOT_PAID(1_715, 422, Retry.LATER, "The buyer has not paid"),
+    PAYMENT_NOT_OPEN(1_716, 422, Retry.NEVER, "The payment has ended or is being charged"),
+    REFUND_TOO_LARGE(1_717, 422, Retry.NEW_ID, "The refund exceeds the rest of the order"),
+    INSUFFICIENT_BALANCE(1_718, 422, Retry.LATER, "The payout exceeds the payable balance"),
+    SELLER_FULL(1_719, 422, Retry.LATER, "The seller's balance is at its limit: make a payout"),
+    AMOUNT_TOO_LARGE(1_720, 422, Retry.NEVER, "The amount is too large for a payment"),
+    RISK_REJECTED(1_721, 422, Retry.NEVER, "A risk rule rejects the payment"),
+    PAYMENT_IN_REVIEW(1_722, 409, Retry.LATER, "The risk service has not approved the payment yet"),
+    REFUND_NOT_FOUND(1_723, 404, Retry.NEVER, "There is no refund with this id"),
+    MISMATCH_OUTDATED(1_724, 409, Retry.NEVER, "The account was corrected since: reconcile again"),
+    DAY_TOO_LARGE(1_725, 422, Retry.NEVER, "The day has over 100,000 entries, too many for a file");
+
+    private final Terms terms;
+
+    PaymentRejection(int number, int status, Retry retry, String title) {
+        this.terms = new Terms(number, status, retry, title);
+    }
+
+    @Override
+    public Terms terms() {
+        return terms;
+    }
+}

@@ -1,0 +1,253 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.features.payment.state.Payment.Status;
+import io.windlass.features.payment.state.PaymentOutcome.News;
+import io.windlass.features.wallet.Denomination;
+import io.windlass.kernel.channel.ChannelState;
+import io.windlass.kernel.channel.ChannelTables;
+import io.windlass.kernel.channel.Channels;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.TableSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The payments of one partition. */
+public final class Payments implements ChannelState {
+    /** The upper byte of the message numbers. */
+    public static final int SYSTEM = 0x07;
+
+    public static final ChannelTables CHANNELS = new ChannelTables("payment", SYSTEM, 2);
+
+    public static final List<RowType<?>> TABLES =
+            Stream.concat(
+                            Stream.of(
+                                    Seller.ROWS,
+                                    Payment.ROWS,
+                                    Order.Place.ROWS,
+                                    Page.ROWS,
+                                    PendingTransfer.ROWS,
+                                    PendingWebhook.ROWS,
+                                    Refund.ROWS,
+                                    Payout.ROWS,
+                                    SettlementItem.OURS,
+                                    SettlementItem.SANDBOX,
+                                    Reconciliations.Kept.ROWS,
+                                    Mismatch.ROWS,
+                                    Orderer.ROWS,
+                                    StripeSession.ROWS,
+                                    StripeSession.Refunding.ROWS,
+                                    StripeTransfer.ROWS,
+                                    StripeTransfer.Destination.ROWS,
+                                    RiskRules.ROWS,
+                                    RiskReview.ROWS,
+                                    Risks.Velocity.ROWS,
+                                    Reconciliation.ROWS,
+                                    Correction.ROWS,
+                                    Reconciliations.LastNight.ROWS),
+                            CHANNELS.all().stream())
+                    .toList();
+
+    public final Records<Seller.Id, Seller> sellers;
+    public final Records<Payment.Id, Payment> payments;
+    public final Records<Order.Id, Order.Place> places;
+    public final Records<String, Page> pages;
+    public final Records<PendingTransfer.Id, PendingTransfer> postings;
+    public final Records<PendingTransfer.Id, PendingWebhook> parcels;
+    public final Records<Refund.Id, Refund> refunds;
+    public final Records<Payout.Id, Payout> payouts;
+    public final Records<SettlementItem.Id, SettlementItem> ours;
+    public final Records<SettlementItem.Id, SettlementItem> sandbox;
+
+    public final Records<Payment.Id, Orderer> orderers;
+    public final Records<Payment.Id, StripeSession> sessions;
+    public final Records<Refund.Id, StripeSession.Refunding> refunding;
+    public final Records<Payout.Id, StripeTransfer> transfers;
+    public final Records<Seller.Id, StripeTransfer.Destination> destinations;
+    public final SortedRecords<StripeTransfer> transfersByTime;
+    public final SortedRecords<StripeSession> sessionsByTime;
+    public final SortedRecords<StripeSession.Refunding> refundingByTime;
+    public final GroupIndex<Payment> lookUps;
+    public final GroupIndex<Payment> paymentsByStatus;
+    public final GroupIndex<Seller> sellersByCurrency;
+    public final SortedRecords<PendingTransfer> postingsByTime;
+    public final SortedRecords<PendingWebhook> parcelsByTime;
+    public final SortedRecords<Payout> payoutsByTime;
+    public final GroupIndex<SettlementItem> oursByTime;
+    public final GroupIndex<SettlementItem> sandboxByTime;
+    public final Reconciliations reconciliations;
+    public final Risks risks;
+    public final Ledger ledger;
+
+    private final Channels channels;
+    private final PaymentSettings settings;
+
+    /** The payment that a page is for. */
+    public record Page(String token, Payment.Id payment) {
+        static final RecordTable<String, Page> ROWS =
+                RecordTable.of("payment-pages", String.class, Page.class);
+    }
+
+    public Payments(TableSource source, PaymentSettings settings) {
+        this.settings = settings;
+        this.sellers = Seller.ROWS.in(source);
+        this.payments = Payment.ROWS.in(source);
+        this.places = Order.Place.ROWS.in(source);
+        this.pages = Page.ROWS.in(source);
+        this.postings = PendingTransfer.ROWS.in(source);
+        this.parcels = PendingWebhook.ROWS.in(source);
+        this.refunds = Refund.ROWS.in(source);
+        this.payouts = Payout.ROWS.in(source);
+        this.ours = SettlementItem.OURS.in(source);
+        this.sandbox = SettlementItem.SANDBOX.in(source);
+        this.reconciliations = new Reconciliations(source);
+        this.risks = new Risks(source);
+        this.transfers = StripeTransfer.ROWS.in(source);
+        this.destinations = StripeTransfer.Destination.ROWS.in(source);
+        this.transfersByTime = transfers.sortedBy(one -> one.retry().nextNanos());
+        this.orderers = Orderer.ROWS.in(source);
+        this.sessions = StripeSession.ROWS.in(source);
+        this.refunding = StripeSession.Refunding.ROWS.in(source);
+        this.sessionsByTime = sessions.sortedBy(one -> one.retry().nextNanos());
+        this.refundingByTime = refunding.sortedBy(one -> one.retry().nextNanos());
+        this.lookUps =
+                new GroupIndex<>(
+                        payments,
+                        one -> one.retry().isOver() ? GroupIndex.NONE : 0,
+                        one -> one.retry().nextNanos());
+        this.paymentsByStatus =
+                new GroupIndex<>(
+                        payments,
+                        one -> statusGroup(one.id().tenant(), one.status()),
+                        Payment::createdAtNanos);
+        this.sellersByCurrency =
+                new GroupIndex<>(sellers, one -> one.id().tenant(), one -> one.money().currency());
+        this.postingsByTime = postings.sortedBy(one -> one.retry().nextNanos());
+        this.parcelsByTime = parcels.sortedBy(one -> one.retry().nextNanos());
+        this.payoutsByTime = payouts.sortedBy(Payout::dueNanos);
+        this.oursByTime = new GroupIndex<>(ours, SettlementItem::tenant, SettlementItem::timeNanos);
+        this.sandboxByTime =
+                new GroupIndex<>(sandbox, SettlementItem::tenant, SettlementItem::timeNanos);
+        this.channels = CHANNELS.in(source);
+        this.ledger = new Ledger(postings, channels);
+    }
+
+    @Override
+    public Channels channels() {
+        return channels;
+    }
+
+    public Seller seller(Payment payment, Order order) {
+        return sellers.find(new Seller.Id(payment.id().tenant(), order.sellerId())).orElseThrow();
+    }
+
+    public Seller seller(Payout payout) {
+        return sellers.find(new Seller.Id(payout.id().tenant(), payout.sellerId())).orElseThrow();
+    }
+
+    /** The currencies of a tenant's sellers. Committed rows only. */
+    public List<Denomination> currencies(int tenant) {
+        return sellersByCurrency.distinct().stream()
+                .filter(one -> one.id().tenant() == tenant)
+                .map(Seller::money)
+                .toList();
+    }
+
+    /** Ends a payout. The amount of a failed one becomes payable again. */
+    public void end(Payout.Id id, Payout.Status status, Moment moment) {
+        Payout payout = payouts.find(id).orElseThrow();
+        Seller seller = seller(payout);
+        payouts.put(payout.unscheduled(status));
+        if (status == Payout.Status.PAID) {
+            sellers.put(seller.plus(0, 0, payout.amount()));
+            announce(id.tenant(), id.payoutId(), "payout.paid", moment);
+            return;
+        }
+        sellers.put(seller.plus(0, payout.amount(), 0));
+        ledger.entry(id.tenant(), seller.money(), moment)
+                .move(
+                        Ledger.BANK + seller.money().code(),
+                        Ledger.PAYABLE + payout.sellerId(),
+                        payout.amount());
+        announce(id.tenant(), id.payoutId(), "payout.failed", moment);
+    }
+
+    /** Fails a payment if it is still open. */
+    public void fail(Payment payment, String why, Moment moment) {
+        if (payment.isOpen()) {
+            risks.endReview(payment.id());
+            payments.put(
+                    payment.with(Status.FAILED, moment.timeNanos(), why, payment.retry().done()));
+            announce(payment.id().tenant(), payment.id().paymentId(), "payment.failed", moment);
+            tell(payment.id(), News.ENDED, moment);
+        }
+    }
+
+    /** Cancels an open payment. Look-ups go on, since the buyer may have paid. */
+    public void cancel(Payment payment, Moment moment) {
+        Retry retry = payment.isAwaited() ? payment.retry() : payment.retry().done();
+        payments.put(payment.with(Status.CANCELLED, moment.timeNanos(), "cancelled", retry));
+        if (!risks.endReview(payment.id())) {
+            askStripe(payment.id(), StripeSession.Step.EXPIRE, moment);
+        }
+        announce(payment.id().tenant(), payment.id().paymentId(), "payment.cancelled", moment);
+    }
+
+    /** Sends an outcome to the feature that ordered the payment, if any. */
+    public void tell(Payment.Id id, News news, Moment moment) {
+        orderers.find(id).ifPresent(one -> one.tell(channels, moment, news));
+    }
+
+    /** Schedules a request about the payment's Stripe session, if it has one. */
+    public void askStripe(Payment.Id id, StripeSession.Step step, Moment moment) {
+        Optional<StripeSession> found = sessions.find(id);
+        if (found.isPresent()) {
+            StripeSession session = found.get();
+            long now = moment.timeNanos();
+            sessions.put(
+                    session.with(
+                            session.sessionId().isEmpty() ? StripeSession.Step.CREATE : step,
+                            new Retry(session.retry().attempts() + 1, now, now)));
+        }
+    }
+
+    /** Queues a webhook. An event calls this at most once. */
+    public void announce(int tenant, String subject, String event, Moment moment) {
+        parcels.put(
+                new PendingWebhook(
+                        new PendingTransfer.Id(moment.sequence(), 0),
+                        false,
+                        tenant,
+                        subject,
+                        event,
+                        Retry.now(moment.timeNanos())));
+    }
+
+    /** The data of the checkout page. */
+    public CheckoutView view(Payment payment, Moment moment) {
+        String url = sessions.find(payment.id()).map(StripeSession::url).orElse("");
+        return new CheckoutView(
+                payment,
+                shown(payment, moment.position()),
+                url,
+                risks.reviews.contains(payment.id()));
+    }
+
+    /** A payment as clients see it. */
+    public Payment.Shown shown(Payment payment, String position) {
+        return PaymentView.of(
+                payment,
+                settings.page(payment.checkout().token(), sessions.contains(payment.id())),
+                position);
+    }
+
+    /** The group of {@link #paymentsByStatus}. */
+    public static long statusGroup(int tenant, Payment.Status status) {
+        return (long) tenant << Byte.SIZE | status.code();
+    }
+}

@@ -1,0 +1,96 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.Tenant;
+import java.util.Optional;
+
+/**
+ * A payout to a seller.
+ *
+ * @param dueNanos the time to complete it or hand it to Stripe; {@link Long#MAX_VALUE} afterwards
+ * @param sequence the event that has ordered its transfer
+ */
+public record Payout(
+        Id id, String sellerId, long amount, Status status, long dueNanos, long sequence) {
+    public static final RecordTable<Id, Payout> ROWS =
+            RecordTable.of("payouts", Id.class, Payout.class);
+
+    /** Names a payout. */
+    public record Id(
+            @Tenant int tenant,
+            @Property(value = "The payout.", example = "out-1", code = "invalid-id")
+                    String payoutId) {}
+
+    /** The state of a payout. */
+    public enum Status implements StoredCode {
+        /** The payout is not confirmed yet. */
+        PROCESSING(1),
+        /** The seller has the money. */
+        PAID(2),
+        /** Stripe refused the transfer; the amount is payable again. */
+        FAILED(3);
+
+        private final int code;
+
+        Status(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+
+        @Override
+        public String word() {
+            return name();
+        }
+    }
+
+    /** A payout as clients see it. */
+    public record Shown(
+            Id id,
+            @Property(value = "The seller.", example = "s1") String sellerId,
+            @Property(value = "The amount.", example = "29.25") String amount,
+            @Property(value = "The currency.", example = "USD") String currency,
+            @Property("The status.") Status status,
+            @Property(value = "The result of the last request to Stripe.", example = "status 500")
+                    Optional<String> lastResult,
+            @Property(value = "The time of the next request.", example = "2027-01-01T09:00:02Z")
+                    Optional<String> retryAt)
+            implements RecordDocument {}
+
+    /** The key of its ledger transfer, whose row exists until the wallet confirms it. */
+    public PendingTransfer.Id posting() {
+        return new PendingTransfer.Id(sequence, 0);
+    }
+
+    /** A copy with a new status and without a due time. */
+    public Payout unscheduled(Status now) {
+        return new Payout(id, sellerId, amount, now, Retry.NEVER, sequence);
+    }
+
+    /** Whether Stripe was asked for its transfer until the retries ended. */
+    public boolean isStuck(Payments state) {
+        return status == Status.PROCESSING
+                && dueNanos == Retry.NEVER
+                && state.transfers.find(id).orElseThrow().retry().isOver();
+    }
+
+    public Shown shown(Payments state) {
+        Seller seller = state.seller(this);
+        Optional<StripeTransfer> open = state.transfers.find(id);
+        return new Shown(
+                id,
+                sellerId,
+                seller.money().format(amount),
+                seller.money().code(),
+                status,
+                open.flatMap(StripeRequest::lastResult),
+                open.flatMap(StripeRequest::retryAt));
+    }
+}

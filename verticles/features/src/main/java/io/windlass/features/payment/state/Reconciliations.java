@@ -1,0 +1,56 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.table.TableSource;
+import java.util.List;
+
+/** The tables of reconciliations, their mismatches and corrections. */
+public final class Reconciliations {
+    public final Records<Reconciliation.Id, Reconciliation> all;
+    public final Records<Reconciliation.Id, Kept> kept;
+    public final Records<Mismatch.Id, Mismatch> mismatches;
+    final Records<Correction.Id, Correction> corrections;
+    public final Records<Integer, LastNight> nights;
+    public final GroupIndex<Reconciliation> byTenant;
+    public final GroupIndex<Reconciliation> byStage;
+
+    /** The number of stored mismatches of a reconciliation. */
+    public record Kept(Reconciliation.Id id, int count) {
+        static final RecordTable<Reconciliation.Id, Kept> ROWS =
+                RecordTable.of("payment-reconciliations", Reconciliation.Id.class, Kept.class);
+    }
+
+    /** The newest day of a tenant that a nightly run covers. */
+    public record LastNight(int tenant, UtcDay day) {
+        static final RecordTable<Integer, LastNight> ROWS =
+                RecordTable.of("payment-nights", Integer.class, LastNight.class);
+    }
+
+    Reconciliations(TableSource source) {
+        this.all = Reconciliation.ROWS.in(source);
+        this.kept = Kept.ROWS.in(source);
+        this.mismatches = Mismatch.ROWS.in(source);
+        this.corrections = Correction.ROWS.in(source);
+        this.nights = LastNight.ROWS.in(source);
+        this.byTenant = new GroupIndex<>(all, one -> one.id().tenant(), Reconciliation::sequence);
+        this.byStage =
+                new GroupIndex<>(all, one -> one.stage().code(), one -> one.retry().nextNanos());
+    }
+
+    /** Stores a reconciliation with further mismatches. Called by events only. */
+    public void put(Reconciliation reconciliation, List<Mismatch> found) {
+        all.put(reconciliation);
+        keep(reconciliation.id(), found);
+    }
+
+    /** Numbers and stores mismatches. Called by events only. */
+    public void keep(Reconciliation.Id id, List<Mismatch> found) {
+        int count = kept.find(id).map(Kept::count).orElse(0);
+        for (Mismatch one : found) {
+            mismatches.put(
+                    one.with(new Mismatch.Id(id.tenant(), id.reconciliationId(), ++count), ""));
+        }
+        kept.put(new Kept(id, count));
+    }
+}

@@ -1,0 +1,108 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.features.wallet.Denomination;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Tenant;
+import java.util.Optional;
+
+/**
+ * A seller.
+ *
+ * @param fee the fee rate in hundredths of a percent
+ * @param pending paid by buyers, not delivered
+ * @param payable delivered, less the fee
+ * @param paidOut the sum of completed payouts
+ */
+public record Seller(
+        Id id, String name, Denomination money, int fee, long pending, long payable, long paidOut) {
+    public static final RecordTable<Id, Seller> ROWS =
+            RecordTable.of("sellers", Id.class, Seller.class);
+
+    /** Half of the 64-bit range; the other half is headroom for open payments. */
+    private static final long MONEY_MAX = Long.MAX_VALUE / 2;
+
+    private static final int WHOLE = 10_000;
+    private static final int PERCENT = 100;
+
+    /** Names a seller. */
+    public record Id(
+            @Tenant int tenant,
+            @Property(
+                            value = "The seller.",
+                            example = "s1",
+                            min = 1,
+                            max = 100,
+                            code = "invalid-id")
+                    String sellerId) {}
+
+    /** A seller as clients see it. */
+    public record Shown(
+            Id id,
+            @Property(value = "The name.", example = "Books") String name,
+            @Property(value = "The currency of all orders.", example = "USD") String currency,
+            @Property(value = "The fee in percent.", example = "2.5") String feePercent,
+            @Property(
+                            value = "The connected account at Stripe.",
+                            example = "acct_1",
+                            omitted = true)
+                    Optional<String> stripeAccount)
+            implements RecordDocument {}
+
+    /** The balances of a seller. */
+    public record Balance(
+            Id id,
+            @Property(value = "The currency.", example = "USD") String currency,
+            @Property(value = "Paid and not delivered, before fees.", example = "0.00")
+                    String pending,
+            @Property(value = "Delivered, less fees.", example = "29.25") String payable,
+            @Property(value = "Paid out.", example = "0.00") String paidOut,
+            @Property(value = "The log position of this answer.", example = "1:17") String position)
+            implements RecordDocument {}
+
+    public Shown shown(String stripeAccount) {
+        String percent = Integer.toString(fee / PERCENT);
+        String rest =
+                fee % PERCENT == 0
+                        ? ""
+                        : "." + Integer.toString(PERCENT + fee % PERCENT).substring(1);
+        return new Shown(
+                id,
+                name,
+                money.code(),
+                percent + rest.replaceFirst("0$", ""),
+                stripeAccount.isEmpty() ? Optional.empty() : Optional.of(stripeAccount));
+    }
+
+    public Balance balance(String position) {
+        return new Balance(
+                id,
+                money.code(),
+                money.format(pending),
+                money.format(payable),
+                money.format(paidOut),
+                position);
+    }
+
+    /** Whether another payment could bring its money beyond 64 bits. */
+    public boolean isFull() {
+        return Math.max(pending, 0) > MONEY_MAX - Math.max(payable, 0);
+    }
+
+    /** The fee of an amount at a rate in hundredths of a percent, rounded half up. */
+    static long fee(long amount, int rate) {
+        return (amount * rate + WHOLE / 2) / WHOLE;
+    }
+
+    public Seller plus(long morePending, long morePayable, long morePaidOut) {
+        return new Seller(
+                id,
+                name,
+                money,
+                fee,
+                pending + morePending,
+                payable + morePayable,
+                paidOut + morePaidOut);
+    }
+}

@@ -1,0 +1,69 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.features.wallet.Denomination;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.StoredCode;
+
+/**
+ * A charge or a refund in our book or in the provider's.
+ *
+ * @param reference the payment or the refund
+ * @param timeNanos the time at the provider
+ */
+public record SettlementItem(
+        Id id,
+        int tenant,
+        Kind kind,
+        String reference,
+        long amount,
+        Denomination money,
+        long timeNanos) {
+    /** Our book. */
+    static final RecordTable<Id, SettlementItem> OURS =
+            RecordTable.of("payment-book", Id.class, SettlementItem.class);
+
+    /** The sandbox's book, the source of its settlement files. */
+    static final RecordTable<Id, SettlementItem> SANDBOX =
+            RecordTable.of("sandbox-book", Id.class, SettlementItem.class);
+
+    /** Names an entry by its kind and reference. */
+    public record Id(int tenant, String name) {
+        public static Id of(int tenant, Kind kind, String reference) {
+            return new Id(tenant, kind.word() + " " + reference);
+        }
+    }
+
+    /** The kinds of entry. */
+    public enum Kind implements StoredCode {
+        /** A buyer has paid. */
+        CHARGE(1),
+        /** A buyer was refunded. */
+        REFUND(2);
+
+        private final int code;
+
+        Kind(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+    }
+
+    public static SettlementItem of(
+            int tenant, Kind kind, String reference, Denomination money, long amount, long time) {
+        return new SettlementItem(
+                Id.of(tenant, kind, reference), tenant, kind, reference, amount, money, time);
+    }
+
+    /** The amount, negative for a refund. */
+    public long signed() {
+        return kind == Kind.REFUND ? -amount : amount;
+    }
+
+    public String words() {
+        return money.format(signed()) + " " + money.code();
+    }
+}

@@ -1,0 +1,103 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.StoredCode;
+
+/**
+ * The Checkout session of a payment. The payment's id is its idempotency key.
+ *
+ * @param sessionId Stripe's id; empty until it is known
+ * @param url where the buyer pays; empty before it is known
+ * @param intent the payment intent, which refunds need; empty until the buyer pays
+ * @param step the next request
+ */
+public record StripeSession(
+        Payment.Id id,
+        String sessionId,
+        @Property(value = "", max = URL_CHARS_MAX) String url,
+        String intent,
+        Step step,
+        Retry retry) {
+    static final RecordTable<Payment.Id, StripeSession> ROWS =
+            RecordTable.of("stripe-sessions", Payment.Id.class, StripeSession.class);
+
+    /** The longest address of a page. */
+    static final int URL_CHARS_MAX = 2_000;
+
+    /** A session is polled for 36 hours. */
+    static final Retry.Plan PLAN =
+            new Retry.Plan(2_000_000_000L, 600_000_000_000L, 1_000, 129_600_000_000_000L);
+
+    private static final long OVERDUE_PAUSE_NANOS = 3_600_000_000_000L;
+
+    /** The requests about a session. */
+    public enum Step implements StoredCode {
+        /** Creates the session. */
+        CREATE(1),
+        /** Reads the session. */
+        WATCH(2),
+        /** Expires the session. */
+        EXPIRE(3);
+
+        private final int code;
+
+        Step(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+    }
+
+    public static StripeSession of(Payment.Id id, Retry retry) {
+        return new StripeSession(id, "", "", "", Step.CREATE, retry);
+    }
+
+    /**
+     * The schedule after a request without a final answer. The session of a cancelled payment is
+     * never given up: its buyer may have paid and must then be refunded.
+     */
+    public Retry again(Payment payment, long nowNanos) {
+        Retry next = retry.again(nowNanos, PLAN);
+        return next.isOver() && payment.status() == Payment.Status.CANCELLED && !sessionId.isEmpty()
+                ? new Retry(next.attempts(), next.firstNanos(), nowNanos + OVERDUE_PAUSE_NANOS)
+                : next;
+    }
+
+    /** Whether Stripe is still asked after the end of {@link #PLAN}. */
+    public boolean isOverdue() {
+        return !retry.isOver() && retry.nextNanos() - retry.firstNanos() > PLAN.totalNanos();
+    }
+
+    public StripeSession with(Step newStep, Retry newRetry) {
+        return new StripeSession(id, sessionId, url, intent, newStep, newRetry);
+    }
+
+    /** Merges Stripe's answer; members that it omits keep their values. */
+    public StripeSession with(StripeNews news) {
+        return new StripeSession(
+                id,
+                news.sessionId().isEmpty() ? sessionId : news.sessionId(),
+                news.url().isEmpty() ? url : news.url(),
+                news.intent().isEmpty() ? intent : news.intent(),
+                step,
+                retry);
+    }
+
+    /**
+     * A refund that Stripe has not confirmed.
+     *
+     * @param result the result of the last attempt
+     */
+    public record Refunding(
+            Refund.Id id, Retry retry, @Property(value = "", max = 80) String result)
+            implements StripeRequest {
+
+        static final RecordTable<Refund.Id, Refunding> ROWS =
+                RecordTable.of("stripe-refunds", Refund.Id.class, Refunding.class);
+    }
+}

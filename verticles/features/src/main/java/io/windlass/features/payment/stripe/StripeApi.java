@@ -1,0 +1,69 @@
+package io.windlass.features.payment.stripe;
+
+import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Id128;
+import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.kernel.effect.HttpCall;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Builds requests to the API of Stripe. */
+public record StripeApi(PaymentSettings.Stripe settings) {
+    private static final int KEY_CHARS_MAX = 255;
+
+    /** The idempotency key of an object of ours; a hash if the id is too long for Stripe. */
+    static String key(String kind, int tenant, String id) {
+        String key = encoded(kind + " " + tenant + " " + id);
+        return key.length() <= KEY_CHARS_MAX ? key : kind + "-" + hash(tenant, id);
+    }
+
+    /** A short name for an id that needs no encoding. */
+    static String hash(int tenant, String id) {
+        Id128 hash = Hashes.ofTenantText(tenant, id);
+        return HexFormat.of().toHexDigits(hash.high()) + HexFormat.of().toHexDigits(hash.low());
+    }
+
+    HttpCall get(String path) {
+        return call("GET", path, Map.of(), "");
+    }
+
+    HttpCall post(String path, String key, Map<String, String> form) {
+        String body =
+                form.entrySet().stream()
+                        .map(one -> encoded(one.getKey()) + "=" + encoded(one.getValue()))
+                        .collect(Collectors.joining("&"));
+        return call("POST", path, Map.of("Idempotency-Key", key), body);
+    }
+
+    private HttpCall call(String method, String path, Map<String, String> headers, String body) {
+        Map<String, String> all = new LinkedHashMap<>(headers);
+        all.put("Authorization", "Bearer " + settings.key());
+        all.put("Content-Type", "application/x-www-form-urlencoded");
+        return new HttpCall(method, settings.url() + path, all, body, HttpCall.Reach.ANY);
+    }
+
+    /** Percent-encoding (RFC 3986), which is also valid in a header. */
+    static String encoded(String text) {
+        StringBuilder encoded = new StringBuilder();
+        for (byte one : text.getBytes(StandardCharsets.UTF_8)) {
+            boolean isPlain =
+                    (one >= 'a' && one <= 'z')
+                            || (one >= 'A' && one <= 'Z')
+                            || (one >= '0' && one <= '9')
+                            || one == '-'
+                            || one == '.'
+                            || one == '_';
+            if (isPlain) {
+                encoded.append((char) one);
+            } else {
+                encoded.append('%')
+                        .append(Character.toUpperCase(Character.forDigit((one >> 4) & 0xF, 16)))
+                        .append(Character.toUpperCase(Character.forDigit(one & 0xF, 16)));
+            }
+        }
+        return encoded.toString();
+    }
+}

@@ -1,0 +1,111 @@
+package io.windlass.features.payment.reconciliation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.windlass.features.payment.state.SettlementItem;
+import io.windlass.features.wallet.Denomination;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SettlementFileTest {
+    private static final Denomination DOLLAR = new Denomination(1, "USD", 2);
+    private static final String EXCEL =
+            """
+            Abrechnung für März;;
+
+            Payment ID;Betrag;Currency
+            p-1;1.030,00;usd
+            "p;2";-7,5;USD
+            ;1.022,50;
+            """
+                    .replace("\n", "\r\n");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16", "windows-1252"})
+    void aFileIsReadAsSpreadsheetsSaveIt(String charset) {
+        SettlementFile file = SettlementFile.read(EXCEL.getBytes(Charset.forName(charset)));
+        assertEquals(
+                List.of("charge p-1 1.030,00 USD", "refund p;2 -7,5 USD"),
+                file.lines().stream()
+                        .map(
+                                line ->
+                                        line.kind().word()
+                                                + " "
+                                                + line.reference()
+                                                + " "
+                                                + line.amount()
+                                                + " "
+                                                + line.currency())
+                        .toList());
+    }
+
+    @Test
+    void theSandboxMakesEveryMistakeWhenItIsAsked() {
+        List<SettlementItem> entries =
+                Stream.of("p-1", "p-2", "p-3", "p-4")
+                        .map(
+                                id ->
+                                        SettlementItem.of(
+                                                0,
+                                                SettlementItem.Kind.CHARGE,
+                                                id,
+                                                DOLLAR,
+                                                3_000,
+                                                0))
+                        .toList();
+        String file = SandboxFile.wrong(entries);
+        assertEquals(
+                List.of(
+                        "p-1 60.00 false",
+                        "p-2 30.00 false",
+                        "p-2 30.00 false",
+                        "p-3 30.00 true",
+                        "unknown-1 30.00 false"),
+                SettlementFile.read(file.getBytes(StandardCharsets.UTF_8)).lines().stream()
+                        .map(one -> one.reference() + " " + one.amount() + " " + one.isFailed())
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "30.00      | 2 | 3000",
+                "30,5       | 2 | 3050",
+                "1.234,56   | 2 | 123456",
+                "1,234.56   | 2 | 123456",
+                "1,234      | 2 | 123400",
+                "1 234 567  | 2 | 123456700",
+                "(10.00)    | 2 | 1000",
+                "$30        | 2 | 3000",
+                "1234       | 0 | 1234",
+                "1.234      | 3 | 1234",
+                "1.2345     | 2 | ",
+                "none       | 2 | ",
+                "Fr. 30.00  | 2 | 3000",
+                "Rs.30      | 2 | 3000",
+                "30,00 kr.  | 2 | 3000",
+                "30.00 kr.  | 2 | 3000",
+                "-.50       | 2 | 50",
+                "'#DIV/0!'  | 2 | ",
+                "Err:502    | 2 | ",
+            })
+    void amountsAreReadWithEitherMark(String amount, int scale, Long units) {
+        assertEquals(Optional.ofNullable(units), SettlementFile.units(amount, scale));
+    }
+
+    @Test
+    void aFileWithoutAHeadingIsNotReadable() {
+        assertFalse(
+                SettlementFile.read("p-1,30.00\n".getBytes(StandardCharsets.UTF_8)).isReadable());
+        assertFalse(SettlementFile.read(new byte[0]).isReadable());
+    }
+}
