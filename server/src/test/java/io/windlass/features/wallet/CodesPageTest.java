@@ -3,6 +3,8 @@ package io.windlass.features.wallet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.page.PageCodes;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.packed.MalformedCodes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -20,14 +20,14 @@ class DealMutantsTest {
                     new Planted(
                             "a group is made without the leg that cannot be",
                             new SourceMutant(
-                                    WALLET + "GroupTransfer.java",
+                                    WALLET + "tcc/GroupTransfer.java",
                                     "if (failure.isPresent()) {",
                                     "if (failure.isPresent() && failure.get().leg() == 0) {"),
                             "I10"),
                     new Planted(
                             "a leg spends what another one has reserved",
                             new SourceMutant(
-                                            WALLET + "Changes.java",
+                                            WALLET + "tcc/Changes.java",
                                             "(isReserved ? sums.held : -sums.posted)",
                                             "(isReserved ? 0 : -sums.posted)")
                                     .tryingFirst(25),
@@ -35,49 +35,49 @@ class DealMutantsTest {
                     new Planted(
                             "a partition keeps what it has reserved for a group that has failed",
                             new SourceMutant(
-                                    WALLET + "GroupEvent.java",
+                                    WALLET + "tcc/GroupEvent.java",
                                     "open.tried().forEach(",
                                     "open.awaited().forEach("),
                             "I18"),
                     new Planted(
                             "money between two partitions is booked with that of the first payer",
                             new SourceMutant(
-                                    WALLET + "BranchEnded.java",
+                                    WALLET + "tcc/BranchEnded.java",
                                     "share.other() == Leg.HERE ? coordinator : share.other();",
                                     "coordinator;"),
                             "I16"),
                     new Planted(
                             "a striped account is closed though its stripes have money",
                             new SourceMutant(
-                                    WALLET + "Closing.java",
+                                    WALLET + "ledger/Closing.java",
                                     "posted == 0 && !hasReserved",
                                     "!hasReserved"),
                             "I10"),
                     new Planted(
                             "a branch stays when it has ended",
                             new SourceMutant(
-                                    WALLET + "BranchEnded.java",
+                                    WALLET + "tcc/BranchEnded.java",
                                     "TccGroups.of(state).forget(cause.id());",
                                     ""),
                             "rows"),
                     new Planted(
                             "a cancelled group with hold legs keeps its reservation",
                             new SourceMutant(
-                                    WALLET + "LegRun.java",
+                                    WALLET + "holds/LegRun.java",
                                     "new LegsApplied(balances.cancelled(),",
                                     "new LegsApplied(List.of(),"),
                             "I19"),
                     new Planted(
                             "more goes back than a transfer has moved",
                             new SourceMutant(
-                                    WALLET + "Reversals.java",
+                                    WALLET + "ledger/Reversals.java",
                                     "transfer.amount() > rest(transfer)",
                                     "transfer.amount() > 2 * rest(transfer)"),
                             "I9"),
                     new Planted(
                             "a receiver elsewhere is not told what a hold sets free",
                             new SourceMutant(
-                                    WALLET + "Holds.java",
+                                    WALLET + "holds/Holds.java",
                                     "terms.tenant(), paid, released)",
                                     "terms.tenant(), paid, 0)"),
                             "I16"));

@@ -20,7 +20,7 @@ class SourceMutantsTest {
     private static final String TEXTS = KERNEL + "table/DecidedBytes.java";
     private static final String WALLET =
             "verticles/features/src/main/java/io/windlass/features/wallet/";
-    private static final String TRANSFERS = WALLET + "PackedTransfers.java";
+    private static final String TRANSFERS = WALLET + "packed/PackedTransfers.java";
 
     private static final List<Planted> PLANTED =
             List.of(
@@ -86,14 +86,14 @@ class SourceMutantsTest {
                     new Planted(
                             "the usual path does not look for the id",
                             new SourceMutant(
-                                    WALLET + "Transfer.java",
+                                    WALLET + "ledger/Transfer.java",
                                     "&& !state.isUsed(source.name(), id.value())",
                                     ""),
                             "duplicate key"),
                     new Planted(
                             "the usual path ignores a frozen destination",
                             new SourceMutant(
-                                    WALLET + "Transfer.java",
+                                    WALLET + "ledger/Transfer.java",
                                     "&& refusal(source, destination, amount, currency).isEmpty();",
                                     "&& refusal(source, destination, amount, currency)"
                                             + ".filter(no -> no != WalletRejection"
@@ -106,7 +106,7 @@ class SourceMutantsTest {
                     new Planted(
                             "a replay is not told to be one",
                             new SourceMutant(
-                                    WALLET + "TransferResults.java",
+                                    WALLET + "packed/TransferResults.java",
                                     "known | (replayed ? ResultLayout.REPLAYED : 0)",
                                     "known"),
                             "I7"),

@@ -31,49 +31,50 @@ class WalletMutantsTest {
                     new Planted(
                             "a receiver does not note what it has taken",
                             new SourceMutant(
-                                    WALLET + "CreditDecided.java",
+                                    WALLET + "saga/CreditDecided.java",
                                     "state.channels().receive(arrival);",
                                     ""),
                             "liveness"),
                     new Planted(
                             "the payer keeps the money that the receiver has got",
                             new SourceMutant(
-                                    WALLET + "EndTransfer.java",
+                                    WALLET + "saga/EndTransfer.java",
                                     "? account.posted() - amount : account.posted();",
                                     "? account.posted() : account.posted();"),
                             "I5"),
                     new Planted(
                             "money moves though the other partition has refused to reserve it",
                             new SourceMutant(
-                                    WALLET + "HearBranch.java",
+                                    WALLET + "tcc/HearBranch.java",
                                     "group.failure().isEmpty();",
                                     "group.waiting() == 0;"),
                             "I18"),
                     new Planted(
                             "the receiver gets the money and it stays announced",
                             new SourceMutant(
-                                    WALLET + "Changes.java",
+                                    WALLET + "tcc/Changes.java",
                                     "share.gives() ? 0 : -amount);",
                                     "0);"),
                             "I5"),
                     new Planted(
                             "a hold pays when its time is over",
                             new SourceMutant(
-                                    WALLET + "HoldCommand.java",
+                                    WALLET + "holds/HoldCommand.java",
                                     "hold.get().isOver(moment)",
                                     "hold.get().remaining() < 0"),
                             "I8"),
                     new Planted(
                             "a capture takes more than is left of its hold",
                             new SourceMutant(
-                                            WALLET + "HoldCommand.java",
+                                            WALLET + "holds/HoldCommand.java",
                                             "units > hold.remaining()",
                                             "units > (isElsewhere ? 1 : 2) * hold.remaining()")
                                     .tryingFirst(20),
                             "I8"),
                     new Planted(
                             "a hold that was voided is still there",
-                            new SourceMutant(WALLET + "Holds.java", "open.remove(hold.id());", ""),
+                            new SourceMutant(
+                                    WALLET + "holds/Holds.java", "open.remove(hold.id());", ""),
                             ""));
 
     @TempDir private Path directory;

@@ -4,7 +4,7 @@ import io.windlass.features.hotel.Reservation.Giving;
 import io.windlass.features.hotel.Reservation.Money;
 import io.windlass.features.hotel.Reservation.Status;
 import io.windlass.features.payment.rules.PaymentOrder;
-import io.windlass.features.wallet.TransferOrder;
+import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.record.Message;

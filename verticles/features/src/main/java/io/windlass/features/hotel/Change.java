@@ -1,7 +1,7 @@
 package io.windlass.features.hotel;
 
-import io.windlass.features.wallet.AmountType;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.AmountType;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;

@@ -2,8 +2,8 @@ package io.windlass.features.hotel;
 
 import io.windlass.features.hotel.Arrivals.Guests;
 import io.windlass.features.hotel.Reservation.Status;
-import io.windlass.features.wallet.AmountType;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.AmountType;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;

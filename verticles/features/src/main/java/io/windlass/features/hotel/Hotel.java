@@ -1,7 +1,7 @@
 package io.windlass.features.hotel;
 
-import io.windlass.features.wallet.Denomination;
-import io.windlass.features.wallet.TransferOrder;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.record.PartitionKey;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;

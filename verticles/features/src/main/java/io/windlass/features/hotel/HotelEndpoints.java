@@ -6,7 +6,7 @@ import static io.windlass.kernel.record.RecordEndpoint.get;
 import static io.windlass.kernel.record.RecordEndpoint.post;
 import static io.windlass.kernel.record.RecordEndpoint.put;
 
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;

@@ -2,7 +2,7 @@ package io.windlass.features.hotel;
 
 import io.windlass.features.hotel.Reservation.Status;
 import io.windlass.features.payment.state.PaymentSettings;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.ChannelTables;
 import io.windlass.kernel.channel.Channels;

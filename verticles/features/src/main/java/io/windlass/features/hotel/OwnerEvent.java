@@ -1,7 +1,7 @@
 package io.windlass.features.hotel;
 
 import io.windlass.features.hotel.Hotel.PriceStep;
-import io.windlass.features.wallet.AccountOrder;
+import io.windlass.features.wallet.orders.AccountOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;

@@ -1,6 +1,6 @@
 package io.windlass.features.hotel;
 
-import io.windlass.features.wallet.TransferOrder;
+import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Event;

@@ -3,7 +3,7 @@ package io.windlass.features.hotel;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.hotel.Hotel.RefundStep;
-import io.windlass.features.wallet.TransferOrder;
+import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.record.PartitionKey;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;

@@ -2,7 +2,7 @@ package io.windlass.features.hotel;
 
 import io.windlass.features.hotel.Reservation.Status;
 import io.windlass.features.payment.rules.PaymentOrder;
-import io.windlass.features.wallet.TransferOrder;
+import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;

@@ -2,8 +2,8 @@ package io.windlass.features.hotel;
 
 import io.windlass.features.hotel.Reservation.Giving;
 import io.windlass.features.hotel.Reservation.Status;
-import io.windlass.features.wallet.Denomination;
-import io.windlass.features.wallet.TransferOutcome;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.TransferOutcome;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.record.Message;

@@ -1,6 +1,6 @@
 package io.windlass.features.hotel;
 
-import io.windlass.features.wallet.AmountType;
+import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.kernel.record.PartitionKey;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;

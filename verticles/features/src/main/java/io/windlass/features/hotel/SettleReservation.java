@@ -1,7 +1,7 @@
 package io.windlass.features.hotel;
 
 import io.windlass.features.hotel.Reservation.Status;
-import io.windlass.features.wallet.TransferOutcome;
+import io.windlass.features.wallet.orders.TransferOutcome;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelCommand;
 import io.windlass.kernel.record.Message;

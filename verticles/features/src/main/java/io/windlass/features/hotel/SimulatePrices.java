@@ -1,7 +1,7 @@
 package io.windlass.features.hotel;
 
 import io.windlass.features.hotel.Hotel.PriceStep;
-import io.windlass.features.wallet.AmountType;
+import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.query.Finding;

@@ -17,11 +17,11 @@
  * The check of a night and the reservation are one decision there, so nothing is locked and no room
  * is sold twice.
  *
- * <p>Money moves by orders to the wallet ({@link io.windlass.features.wallet.TransferOrder}): a
- * reservation is PAID if and only if the transfer was, whatever is killed in between. A guest who
- * pays at the provider does so by an order to the payment system ({@link
- * io.windlass.features.payment.rules.PaymentOrder}), which reports the charge. A charge for a
- * cancelled reservation is refunded.
+ * <p>Money moves by orders to the wallet ({@link
+ * io.windlass.features.wallet.orders.TransferOrder}): a reservation is PAID if and only if the
+ * transfer was, whatever is killed in between. A guest who pays at the provider does so by an order
+ * to the payment system ({@link io.windlass.features.payment.rules.PaymentOrder}), which reports
+ * the charge. A charge for a cancelled reservation is refunded.
  *
  * <p>Rules know no time zones: the refund deadlines are computed first, and the command carries
  * them.

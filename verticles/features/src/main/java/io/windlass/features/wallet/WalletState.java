@@ -2,6 +2,27 @@ package io.windlass.features.wallet;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.history.EventData;
+import io.windlass.features.wallet.history.StandingHistory;
+import io.windlass.features.wallet.holds.GroupPart;
+import io.windlass.features.wallet.holds.Hold;
+import io.windlass.features.wallet.holds.HoldClaim;
+import io.windlass.features.wallet.holds.Holds;
+import io.windlass.features.wallet.holds.OpenHoldGroup;
+import io.windlass.features.wallet.holds.TriedHold;
+import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Reversal;
+import io.windlass.features.wallet.ledger.Stripes;
+import io.windlass.features.wallet.ledger.Transit;
+import io.windlass.features.wallet.ledger.WalletEvent;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.orders.OpenOrders;
+import io.windlass.features.wallet.orders.Ordered;
+import io.windlass.features.wallet.saga.OpenTransfer;
+import io.windlass.features.wallet.saga.Sagas;
+import io.windlass.features.wallet.tcc.Branch;
+import io.windlass.features.wallet.tcc.OpenGroup;
+import io.windlass.features.wallet.tcc.TccGroups;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
 import io.windlass.kernel.table.RowType;
@@ -10,7 +31,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Joins the ledger of one partition with the state of each protocol. */
-final class WalletState extends Wallets {
+public final class WalletState extends Wallets {
     /** All tables, in the order in which snapshots store them. */
     static final List<RowType<?>> ALL_TABLES =
             Stream.of(
@@ -35,7 +56,7 @@ final class WalletState extends Wallets {
     private final Holds holds;
     private final Object[] parts;
 
-    WalletState(TableSource source) {
+    public WalletState(TableSource source) {
         super(source);
         OpenOrders orders = new OpenOrders(this, source);
         this.sagas = new Sagas(source, orders::tell);
@@ -45,7 +66,7 @@ final class WalletState extends Wallets {
     }
 
     @Override
-    <T> T part(Class<T> type) {
+    public <T> T part(Class<T> type) {
         for (Object part : parts) {
             if (type.isInstance(part)) {
                 return type.cast(part);
@@ -55,7 +76,7 @@ final class WalletState extends Wallets {
     }
 
     @Override
-    long begun(Id128 source, Id128 id) {
+    public long begun(Id128 source, Id128 id) {
         long sequence = sagas.begun(source, id);
         if (sequence == 0) {
             sequence = groups.begun(source, id);
@@ -64,7 +85,7 @@ final class WalletState extends Wallets {
     }
 
     @Override
-    List<Notice> notices(WalletEvent event, Moment moment) {
+    public List<Notice> notices(WalletEvent event, Moment moment) {
         return EventData.notices(event, moment, this);
     }
 }

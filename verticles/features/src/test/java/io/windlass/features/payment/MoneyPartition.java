@@ -2,8 +2,8 @@ package io.windlass.features.payment;
 
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.wallet.PostedBalances;
 import io.windlass.features.wallet.WalletFeature;
+import io.windlass.features.wallet.orders.PostedBalances;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.endpoint.SharedTable;

@@ -6,7 +6,7 @@ import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.PaymentSettings.Stripe;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.feature.Effect;

@@ -1,19 +1,20 @@
 package io.windlass.features.wallet;
 
+import io.windlass.features.wallet.ledger.WalletRejection;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /** The wallet as anybody would write it: maps and numbers without bounds. */
-final class NaiveWallet {
+public final class NaiveWallet {
     private static final BigInteger MAX = BigInteger.valueOf(Long.MAX_VALUE);
 
     private final Map<String, Purse> purses = new HashMap<>();
     private final Map<String, Fate> fates = new HashMap<>();
 
     /** An account; only customers have a floor, which is zero. */
-    record Purse(
+    public record Purse(
             int currency,
             boolean isCustomer,
             boolean paysOut,
@@ -32,35 +33,35 @@ final class NaiveWallet {
      *
      * @param id within the source account
      */
-    record Order(long id, String from, String to, long amount, int currency) {
-        String key() {
+    public record Order(long id, String from, String to, long amount, int currency) {
+        public String key() {
             return from + " " + id;
         }
     }
 
     /** The outcome of an id: its place, its order, and the refusal, if it was one. */
-    record Fate(long sequence, Order order, Optional<WalletRejection> refusal) {}
+    public record Fate(long sequence, Order order, Optional<WalletRejection> refusal) {}
 
-    NaiveWallet copy() {
+    public NaiveWallet copy() {
         NaiveWallet copy = new NaiveWallet();
         copy.purses.putAll(purses);
         copy.fates.putAll(fates);
         return copy;
     }
 
-    Map<String, Purse> purses() {
+    public Map<String, Purse> purses() {
         return purses;
     }
 
-    Map<String, Fate> fates() {
+    public Map<String, Fate> fates() {
         return fates;
     }
 
-    void open(String name, int currency, boolean isCustomer, long sequence) {
+    public void open(String name, int currency, boolean isCustomer, long sequence) {
         purses.put(name, new Purse(currency, isCustomer, true, true, BigInteger.ZERO, 1, sequence));
     }
 
-    void freeze(String name, boolean paysOut, boolean takesIn, long sequence) {
+    public void freeze(String name, boolean paysOut, boolean takesIn, long sequence) {
         Purse before = purses.get(name);
         purses.put(
                 name,
@@ -75,7 +76,7 @@ final class NaiveWallet {
     }
 
     /** Does an order whose id is new. */
-    void transfer(Order order, long sequence) {
+    public void transfer(Order order, long sequence) {
         Optional<WalletRejection> refusal = refusal(order);
         fates.put(order.key(), new Fate(sequence, order, refusal));
         if (refusal.isEmpty()) {

@@ -3,6 +3,9 @@ package io.windlass.features.wallet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.wallet.holds.GroupPart;
+import io.windlass.features.wallet.holds.HoldClaim;
+import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.endpoint.Broadcast;
@@ -29,7 +32,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** A wallet in four partitions whose messages move when a test says so. */
-final class PartitionedWallet {
+public final class PartitionedWallet {
     static final int PARTITIONS = 4;
 
     private final WalletFeature feature = new WalletFeature();
@@ -37,17 +40,17 @@ final class PartitionedWallet {
     private Optional<SharedTable> oldCatalog = Optional.empty();
 
     /** The id of the customer in a partition, from 1. */
-    static String in(int partition) {
+    public static String in(int partition) {
         return Slots.idIn(0, partition - 1, PARTITIONS);
     }
 
     /** The partition of an id, from 1. */
-    static int home(String id) {
+    public static int home(String id) {
         return 1 + Slots.partitionIndex(Slots.of(0, id), PARTITIONS);
     }
 
     /** Opens the striped account bank, and a customer with 10.00 in each partition. */
-    PartitionedWallet funded() {
+    public PartitionedWallet funded() {
         open("bank", "external");
         for (int partition = 1; partition <= PARTITIONS; partition++) {
             open(in(partition), "customer");
@@ -56,18 +59,18 @@ final class PartitionedWallet {
         return this;
     }
 
-    String open(String id, String kind, Object... more) {
+    public String open(String id, String kind, Object... more) {
         return call(
                 "PUT /v1/accounts/{account_id}",
                 Map.of("account_id", id, "kind", kind, "currency", "USD"),
                 more);
     }
 
-    String transfer(String id, String from, String to, String amount, Object... more) {
+    public String transfer(String id, String from, String to, String amount, Object... more) {
         return call("POST /v1/transfers", order(id, from, to, amount), more);
     }
 
-    static Map<String, Object> order(String id, String from, String to, String amount) {
+    public static Map<String, Object> order(String id, String from, String to, String amount) {
         return Map.of(
                 "transaction_id",
                 id,
@@ -82,30 +85,30 @@ final class PartitionedWallet {
     }
 
     /** Places a hold; with "" as {@code to} a capture has to name the receiver. */
-    String hold(String id, String from, String to, String amount, Object... more) {
+    public String hold(String id, String from, String to, String amount, Object... more) {
         Map<String, Object> fields = new HashMap<>(order(id, from, to, amount));
         fields.remove("to_account", "");
         return call("POST /v1/holds", fields, more);
     }
 
-    String onHold(String action, String hold, String from, String id, Object... more) {
+    public String onHold(String action, String hold, String from, String id, Object... more) {
         return call(
                 "POST /v1/holds/{hold_id}/" + action,
                 Map.of("hold_id", hold, "from_account", from, "transaction_id", id),
                 more);
     }
 
-    String findHold(String hold, String from) {
+    public String findHold(String hold, String from) {
         return call("GET /v1/holds/{hold_id}", Map.of("hold_id", hold, "from_account", from));
     }
 
-    String group(String id, Object... legs) {
+    public String group(String id, Object... legs) {
         return call(
                 "POST /v1/transfers/group", Map.of("transaction_id", id, "legs", List.of(legs)));
     }
 
     /** Sends a group, carries all messages, and returns its outcome. */
-    String finish(String id, Object... legs) {
+    public String finish(String id, Object... legs) {
         group(id, legs);
         carryAll();
         return group(id, legs);
@@ -115,7 +118,7 @@ final class PartitionedWallet {
      * Carries all messages. Fails if anything is in transit then, if the books are uneven, or if
      * the log of a partition leads to other rows than it has.
      */
-    void checkRest() {
+    public void checkRest() {
         carryAll();
         has(call("GET /v1/audit/in-transit", Map.of()), "'total':0");
         has(
@@ -132,34 +135,34 @@ final class PartitionedWallet {
         }
     }
 
-    String act(String id, String action, Object... more) {
+    public String act(String id, String action, Object... more) {
         return call("POST /v1/accounts/{account_id}/" + action, Map.of("account_id", id), more);
     }
 
     /** Reads the account, or {@code path} below it. */
-    String read(String id, String path, Object... more) {
+    public String read(String id, String path, Object... more) {
         return call("GET /v1/accounts/{account_id}" + path, Map.of("account_id", id), more);
     }
 
     /** Fails unless an account has these sums. */
-    void stands(String id, String posted, String held, String incoming) {
+    public void stands(String id, String posted, String held, String incoming) {
         has(
                 read(id, ""),
                 "'posted':'%s','held':'%s','incoming':'%s'".formatted(posted, held, incoming));
     }
 
     /** Fails unless an answer contains all parts, in which ' stands for a double quote. */
-    static void has(String answer, String... parts) {
+    public static void has(String answer, String... parts) {
         for (String part : parts) {
             assertTrue(answer.contains(part.replace('\'', '"')), () -> answer + " lacks " + part);
         }
     }
 
-    String call(String endpoint, Map<String, Object> fields, Object... more) {
+    public String call(String endpoint, Map<String, Object> fields, Object... more) {
         return JsonText.of(answer(endpoint, fields, more));
     }
 
-    Answer answer(String endpoint, Map<String, Object> fields, Object... more) {
+    public Answer answer(String endpoint, Map<String, Object> fields, Object... more) {
         Map<String, Object> raw = new HashMap<>(fields);
         for (int i = 0; i < more.length; i += 2) {
             raw.put((String) more[i], more[i + 1]);
@@ -212,7 +215,7 @@ final class PartitionedWallet {
     }
 
     /** Decides and commits a command; the clocks of all partitions go on together. */
-    Answer submit(int partition, Command<Wallets> command) {
+    public Answer submit(int partition, Command<Wallets> command) {
         Answer answer = at(partition).submit(command);
         group.partitions().forEach(LiveRun::commitAll);
         return answer;
@@ -230,7 +233,7 @@ final class PartitionedWallet {
     }
 
     /** Carries the messages from one partition to another; false if there were none. */
-    boolean carry(int from, int to) {
+    public boolean carry(int from, int to) {
         return Mail.carry(
                 feature,
                 committed(from),
@@ -242,7 +245,7 @@ final class PartitionedWallet {
     /**
      * Carries messages until none is left, but for those from and to the partitions {@code away}.
      */
-    void carryAll(Integer... away) {
+    public void carryAll(Integer... away) {
         List<Integer> there =
                 IntStream.rangeClosed(1, PARTITIONS)
                         .boxed()
@@ -260,7 +263,7 @@ final class PartitionedWallet {
     }
 
     /** Lets time pass, with what becomes due. */
-    void pass(Duration time) {
+    public void pass(Duration time) {
         for (LiveRun<Wallets> run : group.partitions()) {
             run.pass(time.toNanos());
             run.commitAll();
@@ -268,7 +271,7 @@ final class PartitionedWallet {
     }
 
     /** From now on the edge learns of no new striped account. */
-    void stopLearning() {
+    public void stopLearning() {
         oldCatalog = Optional.of(at(1).shared());
     }
 
@@ -276,7 +279,7 @@ final class PartitionedWallet {
         return new WalletState(at(partition).tables().committed());
     }
 
-    LiveRun<Wallets> at(int partition) {
+    public LiveRun<Wallets> at(int partition) {
         return group.partitions().get(partition - 1);
     }
 

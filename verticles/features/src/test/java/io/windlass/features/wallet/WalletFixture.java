@@ -1,5 +1,6 @@
 package io.windlass.features.wallet;
 
+import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.feature.contract.CalledFeature;
@@ -14,20 +15,20 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** A wallet on real tables, spoken to through its endpoints; every call is a frame of its own. */
-final class WalletFixture {
+public final class WalletFixture {
     private final CalledFeature<Wallets> wallet = new CalledFeature<>(new WalletFeature());
 
     /** See {@link CalledFeature#call}. */
-    String call(String endpoint, Object... fields) {
+    public String call(String endpoint, Object... fields) {
         return wallet.call(endpoint, fields);
     }
 
     /** Opens a customer's account in dollars. */
-    void openCustomer(String accountId) {
+    public void openCustomer(String accountId) {
         open(accountId, "customer", "USD");
     }
 
-    void open(String accountId, String kind, String currency) {
+    public void open(String accountId, String kind, String currency) {
         call(
                 "PUT /v1/accounts/{account_id}",
                 "account_id",
@@ -42,7 +43,7 @@ final class WalletFixture {
      * Opens an external dollar account as a bank, and customers that each get {@code amount} from
      * it.
      */
-    WalletFixture withCustomers(String amount, String... accountIds) {
+    public WalletFixture withCustomers(String amount, String... accountIds) {
         open("bank", "external", "USD");
         for (String accountId : accountIds) {
             openCustomer(accountId);
@@ -53,11 +54,11 @@ final class WalletFixture {
         return this;
     }
 
-    String transfer(String id, String from, String to, String amount) {
+    public String transfer(String id, String from, String to, String amount) {
         return transfer(id, from, to, amount, "USD");
     }
 
-    String transfer(String id, String from, String to, String amount, String currency) {
+    public String transfer(String id, String from, String to, String amount, String currency) {
         return call(
                 "POST /v1/transfers",
                 "from_account",
@@ -73,7 +74,7 @@ final class WalletFixture {
     }
 
     /** Keeps dollars for an account; with "" as {@code to} a capture has to name it. */
-    String hold(String id, String from, String to, String amount, long seconds) {
+    public String hold(String id, String from, String to, String amount, long seconds) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("from_account", from);
         if (!to.isEmpty()) {
@@ -87,7 +88,7 @@ final class WalletFixture {
     }
 
     /** Captures part of a hold, or voids it; {@code rest} are further fields. */
-    String onHold(String action, String hold, String from, String id, Object... rest) {
+    public String onHold(String action, String hold, String from, String id, Object... rest) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("hold_id", hold);
         fields.put("from_account", from);
@@ -98,7 +99,7 @@ final class WalletFixture {
         return call("POST /v1/holds/{hold_id}/" + action, fields);
     }
 
-    String findHold(String hold, String from) {
+    public String findHold(String hold, String from) {
         return call("GET /v1/holds/{hold_id}", "hold_id", hold, "from_account", from);
     }
 
@@ -111,7 +112,7 @@ final class WalletFixture {
     }
 
     /** Gives all of a transfer back, or an amount of it. */
-    String reverse(String transfer, String from, String id, String... amount) {
+    public String reverse(String transfer, String from, String id, String... amount) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("transfer_id", transfer);
         fields.put("from_account", from);
@@ -122,13 +123,13 @@ final class WalletFixture {
         return call("POST /v1/transfers/{transfer_id}/reverse", fields);
     }
 
-    String findTransfer(String id, String from) {
+    public String findTransfer(String id, String from) {
         return call(
                 "GET /v1/transfers/{transaction_id}", "transaction_id", id, "from_account", from);
     }
 
     /** Takes the messages that the partition has sent to itself, until there are none. */
-    void carry() {
+    public void carry() {
         List<Command<Wallets>> messages = mail();
         while (!messages.isEmpty()) {
             messages.forEach(this::submit);
@@ -137,7 +138,7 @@ final class WalletFixture {
     }
 
     /** The messages that the partition has sent to itself, and the note that they were taken. */
-    List<Command<Wallets>> mail() {
+    public List<Command<Wallets>> mail() {
         return Mail.of(wallet.feature(), committed());
     }
 
@@ -146,11 +147,11 @@ final class WalletFixture {
     }
 
     /** Lets time pass, with what becomes due. */
-    void pass(Duration time) {
+    public void pass(Duration time) {
         wallet.pass(time);
     }
 
-    String act(String accountId, String action, Object... fields) {
+    public String act(String accountId, String action, Object... fields) {
         Object[] all = new Object[fields.length + 2];
         all[0] = "account_id";
         all[1] = accountId;
@@ -158,34 +159,34 @@ final class WalletFixture {
         return call("POST /v1/accounts/{account_id}/" + action, all);
     }
 
-    String account(String accountId) {
+    public String account(String accountId) {
         return call("GET /v1/accounts/{account_id}", "account_id", accountId);
     }
 
-    String submit(Command<Wallets> command) {
+    public String submit(Command<Wallets> command) {
         Answer answer = live().submit(command);
         live().commitAll();
         return JsonText.of(answer);
     }
 
-    Wallets state() {
+    public Wallets state() {
         return live().decided();
     }
 
-    LiveRun<Wallets> live() {
+    public LiveRun<Wallets> live() {
         return wallet.live();
     }
 
-    int logged() {
+    public int logged() {
         return live().log().size();
     }
 
-    Event<Wallets> event(long sequence) {
+    public Event<Wallets> event(long sequence) {
         return live().event(live().log().get((int) sequence - 1));
     }
 
     /** The event logged last. */
-    Event<Wallets> lastEvent() {
+    public Event<Wallets> lastEvent() {
         return event(logged());
     }
 }

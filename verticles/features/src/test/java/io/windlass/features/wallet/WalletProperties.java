@@ -3,6 +3,8 @@ package io.windlass.features.wallet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.wallet.ledger.Transferred;
+import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.math.BigInteger;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.PendingTransfer;
 import io.windlass.features.payment.state.Seller;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.table.Cut;
 import java.util.SortedMap;
 import java.util.TreeMap;

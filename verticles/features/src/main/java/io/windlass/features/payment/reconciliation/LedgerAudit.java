@@ -2,8 +2,8 @@ package io.windlass.features.payment.reconciliation;
 
 import io.windlass.features.payment.state.Mismatch;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.wallet.Denomination;
-import io.windlass.features.wallet.PostedBalances;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.PostedBalances;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.endpoint.Endpoint;

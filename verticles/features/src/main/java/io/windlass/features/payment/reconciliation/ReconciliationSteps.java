@@ -5,7 +5,7 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Reconciliation;
 import io.windlass.features.payment.state.SettlementItem;
 import io.windlass.features.payment.state.UtcDay;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.feature.Effect;
 import java.time.LocalTime;

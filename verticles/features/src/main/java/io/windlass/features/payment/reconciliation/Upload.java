@@ -7,7 +7,7 @@ import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.SettlementItem;
 import io.windlass.features.payment.state.UtcDay;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Verb;

@@ -2,7 +2,7 @@ package io.windlass.features.payment.rules;
 
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.FieldType;

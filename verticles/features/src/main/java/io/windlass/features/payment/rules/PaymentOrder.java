@@ -4,7 +4,7 @@ import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.channel.Channels;

@@ -5,7 +5,7 @@ import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.RiskReview;
 import io.windlass.features.payment.state.RiskRules;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;

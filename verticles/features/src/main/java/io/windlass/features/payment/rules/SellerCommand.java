@@ -7,7 +7,7 @@ import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.PendingTransfer;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeTransfer;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;

@@ -7,7 +7,7 @@ import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.PendingTransfer;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeTransfer;
-import io.windlass.features.wallet.AccountOrder;
+import io.windlass.features.wallet.orders.AccountOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Message;

@@ -3,7 +3,7 @@ package io.windlass.features.payment.rules;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.wallet.TransferOutcome;
+import io.windlass.features.wallet.orders.TransferOutcome;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelCommand;
 import io.windlass.kernel.record.Message;

@@ -1,8 +1,8 @@
 package io.windlass.features.payment.state;
 
-import io.windlass.features.wallet.AccountOrder;
-import io.windlass.features.wallet.Denomination;
-import io.windlass.features.wallet.TransferOrder;
+import io.windlass.features.wallet.orders.AccountOrder;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Records;

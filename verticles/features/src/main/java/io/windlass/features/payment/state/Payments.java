@@ -2,7 +2,7 @@ package io.windlass.features.payment.state;
 
 import io.windlass.features.payment.state.Payment.Status;
 import io.windlass.features.payment.state.PaymentOutcome.News;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.ChannelTables;
 import io.windlass.kernel.channel.Channels;

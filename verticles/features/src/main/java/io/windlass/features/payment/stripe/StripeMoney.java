@@ -1,6 +1,6 @@
 package io.windlass.features.payment.stripe;
 
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import java.math.BigDecimal;
 import java.util.Map;
 

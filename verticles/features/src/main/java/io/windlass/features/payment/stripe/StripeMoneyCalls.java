@@ -7,7 +7,7 @@ import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.features.payment.state.StripeTransfer;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.feature.Effect;
 import java.util.LinkedHashMap;
 import java.util.List;

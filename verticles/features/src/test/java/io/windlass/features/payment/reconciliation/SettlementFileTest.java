@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.features.payment.state.SettlementItem;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.features.payment.Shop;
 import io.windlass.features.payment.state.PaymentSettings.Stripe;
 import io.windlass.features.payment.state.Seller;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.JsonText;
 import io.windlass.kernel.effect.NodeCall;
 import java.time.Duration;

@@ -15,7 +15,7 @@ import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.StripeNews;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.features.payment.state.StripeSession.Step;
-import io.windlass.features.wallet.Denomination;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonMembers;

@@ -1,0 +1,102 @@
+package io.windlass.features.wallet.api;
+
+import io.windlass.features.wallet.history.BalancesQuery;
+import io.windlass.features.wallet.history.EventCursor;
+import io.windlass.features.wallet.history.EventCut;
+import io.windlass.features.wallet.history.EventPage;
+import io.windlass.features.wallet.history.EventRow;
+import io.windlass.features.wallet.history.HistoryFields;
+import io.windlass.features.wallet.history.JournalEntry;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+
+/** The endpoints that read through all partitions: events, the journal, many balances. */
+final class EventEndpoints {
+    static final List<Endpoint<Wallets>> ALL =
+            List.of(
+                    new Endpoint<>(
+                            144,
+                            Endpoint.Method.POST,
+                            "/v1/balances/query",
+                            Endpoint.Scope.READ,
+                            "Reads the balances of many accounts at one moment",
+                            List.of(HistoryFields.ACCOUNT_IDS, HistoryFields.CUT),
+                            Optional.empty(),
+                            new Verb.Ask<>(HistoryResults.BALANCES, EventEndpoints::balances)),
+                    WalletEndpoints.get(
+                            145,
+                            "/v1/events",
+                            "Tells the events of all partitions, the oldest first",
+                            List.of(
+                                    HistoryFields.FROM_CUT,
+                                    HistoryFields.TYPES,
+                                    HistoryFields.ACCOUNT,
+                                    HistoryFields.LIMIT,
+                                    HistoryFields.EVENTS_CURSOR),
+                            new Verb.Ask<>(HistoryResults.EVENTS, EventEndpoints::events)),
+                    WalletEndpoints.get(
+                            146,
+                            "/v1/audit/journal",
+                            "Tells all movements of money as a journal of plain-text accounting",
+                            List.of(
+                                    HistoryFields.TO_CUT,
+                                    HistoryFields.LIMIT,
+                                    HistoryFields.EVENTS_CURSOR),
+                            new Verb.Ask<>(HistoryResults.JOURNAL, EventEndpoints::journal)));
+
+    private EventEndpoints() {}
+
+    private static Read<BalancesQuery> balances(Request request) {
+        List<String> positions = request.find(HistoryFields.CUT).orElse(List.of());
+        return EventCut.read(HistoryFields.CUT.name(), positions)
+                .then(
+                        cut ->
+                                Read.good(
+                                        new BalancesQuery(
+                                                request.tenant(),
+                                                request.get(HistoryFields.ACCOUNT_IDS),
+                                                cut)));
+    }
+
+    private static Read<EventPage> events(Request request) {
+        IntPredicate isSkipped =
+                request.find(HistoryFields.TYPES)
+                        .<IntPredicate>map(wanted -> type -> !wanted.contains(type))
+                        .orElse(type -> false);
+        Optional<String> text = request.find(HistoryFields.FROM_CUT);
+        Optional<EventCut> from =
+                text.isEmpty()
+                        ? Optional.of(EventCut.BEGINNING)
+                        : text.filter(cut -> !cut.equals(EventCut.NOW)).map(EventCut::of);
+        return Read.good(
+                new EventPage(
+                        request.tenant(),
+                        EventCursor.of(request, new EventCursor(from, Optional.empty())),
+                        HistoryFields.limit(request),
+                        new EventPage.Form(
+                                "events",
+                                request.find(HistoryFields.ACCOUNT),
+                                isSkipped,
+                                EventRow::of)));
+    }
+
+    private static Read<EventPage> journal(Request request) {
+        Optional<EventCut> to = request.find(HistoryFields.TO_CUT).map(EventCut::of);
+        return Read.good(
+                new EventPage(
+                        request.tenant(),
+                        EventCursor.of(request, new EventCursor(EventCut.BEGINNING, to)),
+                        HistoryFields.limit(request),
+                        new EventPage.Form(
+                                "entries",
+                                Optional.empty(),
+                                JournalEntry::isSkipped,
+                                JournalEntry::of)));
+    }
+}

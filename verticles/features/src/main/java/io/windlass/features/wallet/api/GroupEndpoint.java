@@ -1,0 +1,172 @@
+package io.windlass.features.wallet.api;
+
+import io.windlass.features.wallet.holds.HoldGroup;
+import io.windlass.features.wallet.holds.HoldLeg;
+import io.windlass.features.wallet.ledger.Amounts;
+import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.tcc.GroupTransfer;
+import io.windlass.features.wallet.tcc.Leg;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.CommandId;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The endpoint for atomic groups of transfers and steps of holds. */
+final class GroupEndpoint {
+    private static final Field<List<LegsType.Wanted>> LEGS =
+            Field.body(
+                    "legs",
+                    new LegsType(),
+                    "[{\"from_account\":\"bank\",\"to_account\":\"alice\",\"amount\":\"25.00\","
+                            + "\"currency\":\"USD\"},"
+                            + "{\"from_account\":\"alice\",\"to_account\":\"shop\","
+                            + "\"amount\":\"5.00\",\"currency\":\"USD\"}]");
+
+    static final Endpoint<Wallets> ONLY =
+            new Endpoint<>(
+                    136,
+                    Endpoint.Method.POST,
+                    "/v1/transfers/group",
+                    Endpoint.Scope.WRITE,
+                    "Makes several transfers and steps of holds, or none",
+                    List.of(WalletFields.GROUP_ID, LEGS, WalletFields.WAIT),
+                    Optional.of(WalletFields.GROUP_ID),
+                    new Verb.Submit<>(
+                            WalletResults.GROUP,
+                            List.of(Answer.Success.DONE, Answer.Success.PENDING),
+                            GroupEndpoint::read));
+
+    private GroupEndpoint() {}
+
+    private static Read<Verb.Intent<Wallets>> read(Request request) {
+        CommandId id = CommandId.of(request.get(WalletFields.GROUP_ID));
+        boolean isAwaited = !request.find(WalletFields.WAIT).equals(Optional.of("decided"));
+        List<HoldLeg> legs = new ArrayList<>();
+        long sum = 0;
+        for (LegsType.Wanted wanted : request.get(LEGS)) {
+            Read<HoldLeg> read = leg(request, legs.size(), wanted);
+            if (read instanceof Read.Bad<HoldLeg> bad) {
+                return new Read.Bad<>(bad.why());
+            }
+            HoldLeg leg = ((Read.Good<HoldLeg>) read).value();
+            sum += leg.amount();
+            if (sum < 0) {
+                return Read.bad(
+                        Amounts.OUT_OF_RANGE, LEGS.name(), "the legs add up to more than 2^63-1");
+            }
+            legs.add(leg);
+            if (leg.op() == HoldLeg.Op.HOLD
+                    && leg.terms().holdId().value().equals(id.value())
+                    && leg.from().equals(legs.get(0).from())) {
+                return Read.bad(
+                        FieldType.INVALID_FIELD,
+                        LEGS.name(),
+                        "a hold of the first payer has the id of the group: use another hold_id");
+            }
+        }
+        return Read.good(intent(request, id, legs, isAwaited));
+    }
+
+    private static Verb.Intent<Wallets> intent(
+            Request request, CommandId id, List<HoldLeg> legs, boolean isAwaited) {
+        int tenant = request.tenant();
+        List<Route> routes = legs.stream().map(leg -> route(request, id, leg)).toList();
+        String[] ids =
+                routes.stream().flatMap(route -> route.ids().stream()).toArray(String[]::new);
+        Function<Verb.Places, Command<Wallets>> group;
+        if (legs.stream().allMatch(leg -> leg.op() == HoldLeg.Op.TRANSFER)) {
+            List<Transfer> transfers = legs.stream().map(leg -> leg.transfer(id, tenant)).toList();
+            group = places -> new GroupTransfer(legs(transfers, routes, places), isAwaited, false);
+        } else {
+            group = places -> new HoldGroup(id, tenant, placed(legs, routes, places), isAwaited);
+        }
+        return new Verb.Intent<>(
+                Route.of(tenant, ids), group.apply(any -> Leg.HERE), Optional.of(group));
+    }
+
+    /** A leg takes the route that it would take as a request of its own. */
+    private static Route route(Request request, CommandId id, HoldLeg leg) {
+        return leg.op() == HoldLeg.Op.TRANSFER
+                ? Catalog.of(request).route(leg.transfer(id, request.tenant()))
+                : HoldEndpoints.route(request, leg.from().account(), leg.to().account());
+    }
+
+    private static Read<HoldLeg> leg(Request request, int index, LegsType.Wanted wanted) {
+        HoldLeg.Side from = new HoldLeg.Side(wanted.text(WalletFields.FROM), Leg.HERE);
+        HoldLeg.Side to = new HoldLeg.Side(wanted.text(WalletFields.TO), Leg.HERE);
+        if (from.equals(to)) {
+            return Read.bad(
+                    Transfer.SAME_ACCOUNT, LEGS.name(), "a leg has the same account on both sides");
+        }
+        HoldLeg leg = new HoldLeg(index, wanted.op(), from, to, 0, 0, terms(wanted));
+        String amount = wanted.text(WalletFields.AMOUNT);
+        String code = wanted.text(WalletFields.CURRENCY);
+        if (code.isEmpty()) {
+            return !amount.isEmpty() && new BigDecimal(amount).signum() == 0
+                    ? Read.bad(
+                            Amounts.NOT_POSITIVE,
+                            LEGS.name(),
+                            "the amount of a capture must be more than zero")
+                    : Read.good(leg);
+        }
+        Optional<Currency> currency = Catalog.of(request).find(code);
+        if (currency.isEmpty()) {
+            return Read.bad(
+                    Amounts.UNKNOWN_CURRENCY, LEGS.name(), code + " is not a known currency");
+        }
+        return Amounts.positive(LEGS.name(), amount, currency.get())
+                .then(units -> Read.good(leg.with(units, currency.get().number())));
+    }
+
+    private static HoldLeg.Terms terms(LegsType.Wanted wanted) {
+        if (wanted.op() == HoldLeg.Op.TRANSFER) {
+            return HoldLeg.Terms.NONE;
+        }
+        CommandId hold = CommandId.of(wanted.text(WalletFields.LEG_HOLD));
+        return wanted.op() == HoldLeg.Op.HOLD
+                ? new HoldLeg.Terms(hold, wanted.seconds(), "", false)
+                : new HoldLeg.Terms(hold, 0, wanted.text(WalletFields.PART), wanted.isFinal());
+    }
+
+    private static List<HoldLeg> placed(
+            List<HoldLeg> legs, List<Route> routes, Verb.Places places) {
+        List<HoldLeg> placed = new ArrayList<>();
+        for (HoldLeg leg : legs) {
+            List<String> ids = routes.get(leg.index()).ids();
+            placed.add(leg.in(places.of(ids.get(0)), places.of(ids.get(ids.size() - 1))));
+        }
+        return List.copyOf(placed);
+    }
+
+    /** Places each transfer by its route; the partition of the first one coordinates. */
+    private static List<Leg> legs(
+            List<Transfer> transfers, List<Route> routes, Verb.Places places) {
+        int here = places.of(routes.get(0).ids().get(0));
+        Verb.Places others = id -> places.of(id) == here ? Leg.HERE : places.of(id);
+        List<Leg> legs = new ArrayList<>();
+        for (int i = 0; i < transfers.size(); i++) {
+            List<String> ids = routes.get(i).ids();
+            legs.add(
+                    new Leg(
+                            transfers.get(i),
+                            others.of(ids.get(0)),
+                            others.of(ids.get(ids.size() - 1))));
+        }
+        return List.copyOf(legs);
+    }
+}

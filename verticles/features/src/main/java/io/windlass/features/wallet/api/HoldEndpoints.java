@@ -1,0 +1,238 @@
+package io.windlass.features.wallet.api;
+
+import io.windlass.features.wallet.holds.CaptureAcross;
+import io.windlass.features.wallet.holds.Hold;
+import io.windlass.features.wallet.holds.HoldAcross;
+import io.windlass.features.wallet.holds.HoldClaim;
+import io.windlass.features.wallet.holds.HoldCommand;
+import io.windlass.features.wallet.holds.HoldDocument;
+import io.windlass.features.wallet.holds.HoldEvent;
+import io.windlass.features.wallet.holds.Holds;
+import io.windlass.features.wallet.holds.LegsApplied;
+import io.windlass.features.wallet.holds.PlaceHold;
+import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.DecidedId;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
+
+/** The endpoints of holds. */
+final class HoldEndpoints {
+    private static final String PATH = "/v1/holds";
+    private static final String ONE = PATH + "/{hold_id}";
+
+    /** The default lifetime of a hold: a week, within which a card payment is settled. */
+    static final long USUAL_SECONDS = 7 * 86_400;
+
+    static final List<Endpoint<Wallets>> ALL =
+            List.of(
+                    post(
+                            131,
+                            PATH,
+                            "Keeps money for a payment",
+                            WalletFields.NEW_HOLD,
+                            List.of(
+                                    WalletFields.HOLDER,
+                                    WalletFields.RECEIVER,
+                                    WalletFields.AMOUNT,
+                                    WalletFields.CURRENCY,
+                                    WalletFields.NEW_HOLD,
+                                    WalletFields.EXPIRES_IN),
+                            new Verb.Submit<>(
+                                    WalletResults.HOLD,
+                                    List.of(Answer.Success.CREATED, Answer.Success.PENDING),
+                                    HoldEndpoints::place)),
+                    WalletEndpoints.get(
+                            132,
+                            ONE,
+                            "Reads a hold",
+                            List.of(WalletFields.HOLD_ID, WalletFields.HOLDER_QUERY),
+                            new Verb.Ask<>(WalletResults.HOLD_FOUND, HoldEndpoints::lookUp)),
+                    post(
+                            133,
+                            ONE + "/capture",
+                            "Pays from a hold",
+                            WalletFields.HOLD_STEP,
+                            List.of(
+                                    WalletFields.HOLD_ID,
+                                    WalletFields.HOLDER,
+                                    WalletFields.RECEIVER,
+                                    WalletFields.PART,
+                                    WalletFields.HOLD_STEP,
+                                    WalletFields.FINAL),
+                            new Verb.Submit<>(
+                                    WalletResults.CAPTURE,
+                                    List.of(Answer.Success.DONE, Answer.Success.PENDING),
+                                    HoldEndpoints::capture)),
+                    post(
+                            134,
+                            ONE + "/void",
+                            "Gives back what is left of a hold",
+                            WalletFields.HOLD_STEP,
+                            List.of(
+                                    WalletFields.HOLD_ID,
+                                    WalletFields.HOLDER,
+                                    WalletFields.HOLD_STEP),
+                            new Verb.Submit<>(WalletResults.HOLD, HoldEndpoints::release)));
+
+    private HoldEndpoints() {}
+
+    private static Endpoint<Wallets> post(
+            int number,
+            String path,
+            String summary,
+            Field<String> id,
+            List<Field<?>> fields,
+            Verb<Wallets> verb) {
+        return new Endpoint<>(
+                number,
+                Endpoint.Method.POST,
+                path,
+                Endpoint.Scope.WRITE,
+                summary,
+                fields,
+                Optional.of(id),
+                verb);
+    }
+
+    private static Read<Verb.Intent<Wallets>> place(Request request) {
+        String from = request.get(WalletFields.HOLDER);
+        String to = request.find(WalletFields.RECEIVER).orElse("");
+        long seconds = request.find(WalletFields.EXPIRES_IN).orElse(USUAL_SECONDS);
+        return TransferEndpoints.transfer(request, WalletFields.NEW_HOLD, from, to)
+                .then(
+                        order -> {
+                            PlaceHold hold = new PlaceHold(order, seconds);
+                            return Read.good(
+                                    new Verb.Intent<>(
+                                            route(request, from, to),
+                                            hold,
+                                            partition -> new HoldAcross(hold, partition, true)));
+                        });
+    }
+
+    private static Read<Verb.Intent<Wallets>> capture(Request request) {
+        HoldCommand.Target target = target(request);
+        String to = request.find(WalletFields.RECEIVER).orElse("");
+        return Read.good(
+                new Verb.Intent<>(
+                        route(request, target.from(), to),
+                        capture(request, target, to, false),
+                        Optional.of(
+                                places -> {
+                                    int payer = places.of(target.from());
+                                    int receiver = to.isEmpty() ? payer : places.of(to);
+                                    return new CaptureAcross(
+                                            capture(request, target, to, payer != receiver),
+                                            payer,
+                                            receiver);
+                                })));
+    }
+
+    private static HoldCommand.CaptureHold capture(
+            Request request, HoldCommand.Target target, String to, boolean isAcross) {
+        return new HoldCommand.CaptureHold(
+                target,
+                CommandId.of(request.get(WalletFields.HOLD_STEP)),
+                to,
+                request.find(WalletFields.PART).orElse(""),
+                request.find(WalletFields.FINAL).orElse(false),
+                isAcross);
+    }
+
+    private static Read<Verb.Intent<Wallets>> release(Request request) {
+        HoldCommand.Target target = target(request);
+        return Read.good(
+                new Verb.Intent<>(
+                        route(request, target.from(), ""),
+                        new HoldCommand.VoidHold(
+                                target, CommandId.of(request.get(WalletFields.HOLD_STEP)))));
+    }
+
+    private static HoldCommand.Target target(Request request) {
+        return new HoldCommand.Target(
+                request.tenant(),
+                request.get(WalletFields.HOLDER),
+                CommandId.of(request.get(WalletFields.HOLD_ID)));
+    }
+
+    /** A hold stays with the home stripe of a striped payer, where captures find it. */
+    static Route route(Request request, String from, String to) {
+        return to.isEmpty() || Catalog.isStriped(request, to)
+                ? Route.of(request.tenant(), from)
+                : Route.of(request.tenant(), from, to);
+    }
+
+    private static Read<Verb.Inquiry<Wallets>> lookUp(Request request) {
+        String from = request.get(WalletFields.HOLDER_QUERY);
+        CommandId id = CommandId.of(request.get(WalletFields.HOLD_ID));
+        return Read.good(
+                new Verb.Inquiry<>(
+                        Route.of(request.tenant(), from),
+                        new HoldById(Hold.Id.of(request.tenant(), from, id))));
+    }
+
+    /** Asks for the state of a hold, however old. */
+    private record HoldById(Hold.Id id) implements Question<Wallets> {
+        @Override
+        public void need(Wallets committed) {
+            committed.needId(id.account(), id.hold());
+            Holds.of(committed).needEnd(id);
+        }
+
+        @Override
+        public Finding<Wallets> ask(Wallets committed, Moment now) {
+            Optional<Hold> open = Holds.of(committed).find(id);
+            if (open.isPresent()) {
+                return new Finding.Found<>(
+                        Answer.done(HoldDocument.of(open.get(), Hold.Status.HELD, committed, now)));
+            }
+            Optional<HoldClaim> claim = Holds.of(committed).claimOf(id);
+            if (claim.isPresent()) {
+                Hold.Status status = claim.get().isNew() ? Hold.Status.PENDING : Hold.Status.HELD;
+                return new Finding.Found<>(
+                        Answer.done(HoldDocument.of(claim.get().hold(), status, committed, now)));
+            }
+            long begun = committed.begun(id.account(), id.hold());
+            if (begun != 0) {
+                return new Finding.Logged<>(begun, this::render);
+            }
+            Optional<DecidedId> last =
+                    Holds.of(committed)
+                            .end(id)
+                            .or(() -> committed.decided(id.account(), id.hold()));
+            return last.<Finding<Wallets>>map(
+                            event -> new Finding.Logged<>(event.sequence(), this::render))
+                    .orElseGet(() -> new Finding.Found<>(notFound()));
+        }
+
+        private Finding<Wallets> render(Wallets state, Event<Wallets> event, Moment moment) {
+            Optional<Document> document =
+                    event instanceof HoldEvent hold
+                            ? Optional.of(hold.document(state, moment))
+                            : LegsApplied.of(event)
+                                    .flatMap(legs -> legs.document(id, state, moment));
+            return new Finding.Found<>(
+                    document.<Answer>map(Answer::done).orElseGet(HoldById::notFound));
+        }
+
+        private static Answer notFound() {
+            return Answer.rejected(WalletRejection.HOLD_NOT_FOUND);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.windlass.features.wallet.api;
+
+import io.windlass.features.wallet.holds.HoldLeg;
+import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The field type of a group's legs: objects with the fields of their {@code op}. */
+final class LegsType implements FieldType<List<LegsType.Wanted>> {
+    private static final int LEGS_MIN = 2;
+    private static final int LEGS_MAX = 64;
+    private static final String OP = "op";
+
+    /** A requested leg whose fields have been validated individually. */
+    record Wanted(HoldLeg.Op op, Map<String, Object> values) {
+        /** The value of a text field; empty if the leg has none. */
+        String text(Field<String> field) {
+            return (String) values.getOrDefault(field.name(), "");
+        }
+
+        long seconds() {
+            return (Long)
+                    values.getOrDefault(
+                            WalletFields.EXPIRES_IN.name(), HoldEndpoints.USUAL_SECONDS);
+        }
+
+        boolean isFinal() {
+            return (Boolean) values.getOrDefault(WalletFields.FINAL.name(), false);
+        }
+    }
+
+    private static List<Field<?>> fields(HoldLeg.Op op) {
+        return switch (op) {
+            case TRANSFER ->
+                    List.of(
+                            WalletFields.FROM,
+                            WalletFields.TO,
+                            WalletFields.AMOUNT,
+                            WalletFields.CURRENCY);
+            case HOLD ->
+                    List.of(
+                            WalletFields.LEG_HOLD,
+                            WalletFields.HOLDER,
+                            WalletFields.RECEIVER,
+                            WalletFields.AMOUNT,
+                            WalletFields.CURRENCY,
+                            WalletFields.EXPIRES_IN);
+            case CAPTURE ->
+                    List.of(
+                            WalletFields.LEG_HOLD,
+                            WalletFields.HOLDER,
+                            WalletFields.RECEIVER,
+                            WalletFields.PART,
+                            WalletFields.FINAL);
+            case VOID -> List.of(WalletFields.LEG_HOLD, WalletFields.HOLDER);
+        };
+    }
+
+    @Override
+    public Read<List<Wanted>> read(String name, Object raw) {
+        if (!(raw instanceof List<?> list) || list.size() < LEGS_MIN || list.size() > LEGS_MAX) {
+            return Read.bad(INVALID_FIELD, name, name + " must be a list of 2 to 64 legs");
+        }
+        List<Wanted> legs = new ArrayList<>();
+        for (Object one : list) {
+            Read<Wanted> leg = leg(name, one);
+            if (leg instanceof Read.Bad<Wanted> bad) {
+                return new Read.Bad<>(bad.why());
+            }
+            legs.add(((Read.Good<Wanted>) leg).value());
+        }
+        return Read.good(legs);
+    }
+
+    private static Read<Wanted> leg(String name, Object raw) {
+        if (raw instanceof Map<?, ?> leg) {
+            Object word = leg.containsKey(OP) ? leg.get(OP) : HoldLeg.Op.TRANSFER.word();
+            for (HoldLeg.Op op : HoldLeg.Op.values()) {
+                if (op.word().equals(word)) {
+                    return leg(op, leg);
+                }
+            }
+        }
+        return Read.bad(
+                INVALID_FIELD,
+                name,
+                "each of "
+                        + name
+                        + " must be an object whose op is transfer, hold, capture or void");
+    }
+
+    private static Read<Wanted> leg(HoldLeg.Op op, Map<?, ?> leg) {
+        Map<String, Object> values = new TreeMap<>();
+        for (Field<?> field : fields(op)) {
+            Object raw = leg.get(field.name());
+            if (raw == null && field.missing().isPresent()) {
+                return new Read.Bad<>(field.missing().orElseThrow());
+            }
+            if (raw != null) {
+                Read<?> read = field.read(raw);
+                if (read instanceof Read.Bad<?> bad) {
+                    return new Read.Bad<>(bad.why());
+                }
+                values.put(field.name(), ((Read.Good<?>) read).value());
+            }
+        }
+        return Read.good(new Wanted(op, values));
+    }
+
+    @Override
+    public Document schema() {
+        List<Document> kinds = Stream.of(HoldLeg.Op.values()).map(LegsType::schema).toList();
+        return out -> {
+            out.text("type", "array");
+            out.number("minItems", LEGS_MIN);
+            out.number("maxItems", LEGS_MAX);
+            out.object("items", items -> items.list("oneOf", kinds));
+        };
+    }
+
+    private static Document schema(HoldLeg.Op op) {
+        List<String> required =
+                new ArrayList<>(op == HoldLeg.Op.TRANSFER ? List.of() : List.of(OP));
+        fields(op).stream()
+                .filter(field -> field.missing().isPresent())
+                .forEach(field -> required.add(field.name()));
+        return out -> {
+            // Generators name a class after the title, and "void" alone is a reserved word.
+            out.text("title", op.word() + "_leg");
+            out.text("type", "object");
+            out.object("properties", properties -> properties(properties, op));
+            out.texts("required", required);
+        };
+    }
+
+    private static void properties(DocumentWriter out, HoldLeg.Op op) {
+        out.object(
+                OP,
+                word -> {
+                    word.text("type", "string");
+                    word.texts("enum", List.of(op.word()));
+                });
+        for (Field<?> field : fields(op)) {
+            out.object(
+                    field.name(),
+                    schema -> {
+                        field.type().schema().write(schema);
+                        if (field.read(field.example()) instanceof Read.Good<?> good
+                                && good.value() instanceof String) {
+                            schema.texts("examples", List.of(field.example()));
+                        }
+                    });
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.windlass.features.wallet.api;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.accounts.AccountCommand;
+import io.windlass.features.wallet.history.PartitionParts;
+import io.windlass.features.wallet.history.StripedAccount;
+import io.windlass.features.wallet.ledger.AccountState;
+import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Stripes;
+import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Broadcast;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.rule.Command;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Changes an account that may be striped. The sum of the stripes decides about {@code if_version}
+ * and closing, and the answer waits until every stripe has the change.
+ */
+final class StripedChange implements Broadcast<Wallets> {
+    private final Function<AccountCommand.Target, AccountCommand> action;
+    private final AccountCommand.Target target;
+    private final Id128 name;
+    private final boolean isStriped;
+    private AccountCommand command;
+
+    private StripedChange(Request request, Function<AccountCommand.Target, AccountCommand> action) {
+        String accountId = request.get(WalletFields.ACCOUNT_ID);
+        long ifVersion = request.find(WalletFields.IF_VERSION).orElse(AccountCommand.ANY_VERSION);
+        this.action = action;
+        this.target = new AccountCommand.Target(request.tenant(), ifVersion, accountId);
+        this.name = Wallets.name(request.tenant(), accountId);
+        this.isStriped = Catalog.of(request).isStriped(name);
+        this.command = action.apply(target);
+    }
+
+    /** The intent of a request to an existing account; {@code action} makes its command. */
+    static Verb.Intent<Wallets> of(
+            Request request, Function<AccountCommand.Target, AccountCommand> action) {
+        StripedChange change = new StripedChange(request, action);
+        return new Verb.Intent<>(
+                Route.of(request.tenant(), change.target.accountId()),
+                change.command,
+                Optional.empty(),
+                Optional.of(change));
+    }
+
+    @Override
+    public Optional<Verb.Asking<Wallets>> before() {
+        if (!isStriped) {
+            return Optional.of(
+                    Stripes.unlessStriped(
+                            target.tenant(),
+                            target.accountId(),
+                            (state, now) -> new Finding.Found<>(PartitionParts.KEPT)));
+        }
+        boolean hasCondition = closes() || target.ifVersion() != AccountCommand.ANY_VERSION;
+        return hasCondition ? Optional.of(new StripedAccount(name, this::check)) : Optional.empty();
+    }
+
+    private Answer check(StripedAccount account) {
+        if (target.ifVersion() != AccountCommand.ANY_VERSION) {
+            long version = account.sum().version();
+            if (version != target.ifVersion()) {
+                return Answer.rejected(
+                        WalletRejection.VERSION_MISMATCH, out -> out.number("version", version));
+            }
+            // Every other change passes the home stripe, so its version detects one in between.
+            command =
+                    action.apply(
+                            new AccountCommand.Target(
+                                    target.tenant(), account.home().version(), target.accountId()));
+        }
+        return closes() && account.home().state() == AccountState.OPEN && !account.sum().isEmpty()
+                ? Answer.rejected(WalletRejection.ACCOUNT_NOT_EMPTY)
+                : PartitionParts.KEPT;
+    }
+
+    private boolean closes() {
+        return command instanceof AccountCommand.CloseAccount;
+    }
+
+    @Override
+    public Command<Wallets> command(int partitions, int first) {
+        return command;
+    }
+
+    @Override
+    public Optional<Verb.Asking<Wallets>> after(Answer.Accepted accepted) {
+        return isStriped ? Optional.of(new StripedAccount(name, this::changed)) : Optional.empty();
+    }
+
+    private Answer changed(StripedAccount account) {
+        if (!account.isAlike()) {
+            return UNDER_WAY;
+        }
+        return closes() && !account.home().state().isClosed()
+                ? Answer.rejected(WalletRejection.ACCOUNT_NOT_EMPTY)
+                : Answer.done(account.document());
+    }
+}

@@ -1,0 +1,223 @@
+package io.windlass.features.wallet.api;
+
+import io.windlass.features.wallet.history.HistoryFields;
+import io.windlass.features.wallet.history.InTransit;
+import io.windlass.features.wallet.history.PastTrialBalance;
+import io.windlass.features.wallet.history.ReversalDraft;
+import io.windlass.features.wallet.history.TransferSearch;
+import io.windlass.features.wallet.history.TrialBalance;
+import io.windlass.features.wallet.holds.Holds;
+import io.windlass.features.wallet.ledger.Amounts;
+import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Metadata;
+import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.NotedTransfer;
+import io.windlass.features.wallet.ledger.Phases;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.TransferEvent;
+import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.packed.TransferPacking;
+import io.windlass.features.wallet.saga.TransferAcross;
+import io.windlass.features.wallet.tcc.GroupTransfer;
+import io.windlass.features.wallet.tcc.OpenGroup;
+import io.windlass.features.wallet.tcc.TccGroups;
+import io.windlass.features.wallet.tcc.TccPhases;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
+
+/** The endpoints of transfers and their audit. */
+final class TransferEndpoints {
+
+    private static final Optional<String> TCC = Optional.of("tcc");
+    private static final Verb.Submit<Wallets> SUBMIT =
+            new Verb.Submit<>(
+                    WalletResults.TRANSFER,
+                    List.of(Answer.Success.DONE, Answer.Success.PENDING),
+                    TransferEndpoints::read);
+
+    static final List<Endpoint<Wallets>> ALL =
+            List.of(
+                    transfer(111, "/v1/wallet/balance-transfer"),
+                    transfer(112, "/v1/transfers"),
+                    batch(),
+                    WalletEndpoints.get(
+                            114,
+                            "/v1/transfers/{transaction_id}",
+                            "Reads a transfer",
+                            TransferSearch.FIELDS,
+                            new Verb.Ask<>(
+                                    WalletResults.TRANSFER_FOUND, TransferEndpoints::lookUp)),
+                    WalletEndpoints.get(
+                            115,
+                            "/v1/audit/trial-balance",
+                            "Sums up every currency in every partition, now or at a cut",
+                            List.of(HistoryFields.AT_CUT),
+                            new Verb.Scan<>(
+                                    WalletResults.TRIAL_BALANCE,
+                                    request -> new TrialBalance(request.tenant()),
+                                    PastTrialBalance::of)),
+                    WalletEndpoints.get(
+                            116,
+                            "/v1/transfers/{transaction_id}/phases",
+                            "Shows the steps of a transfer",
+                            TransferSearch.FIELDS,
+                            new Verb.Ask<>(WalletResults.PHASES, TransferEndpoints::phases)),
+                    WalletEndpoints.get(
+                            117,
+                            "/v1/audit/in-transit",
+                            "Lists transfers between partitions that have not ended",
+                            List.of(),
+                            new Verb.Scan<>(
+                                    WalletResults.IN_TRANSIT,
+                                    request -> new InTransit(request.tenant()))),
+                    new Endpoint<>(
+                            118,
+                            Endpoint.Method.POST,
+                            "/v1/transfers/{transfer_id}/reverse",
+                            Endpoint.Scope.WRITE,
+                            "Gives the money of a transfer back, or a part of it",
+                            List.of(
+                                    WalletFields.REVERSED,
+                                    WalletFields.FROM,
+                                    WalletFields.PAID,
+                                    WalletFields.PART,
+                                    WalletFields.REVERSAL_ID,
+                                    WalletFields.DESCRIPTION),
+                            Optional.of(WalletFields.REVERSAL_ID),
+                            new Verb.Prepare<>(
+                                    WalletResults.TRANSFER,
+                                    List.of(Answer.Success.DONE, Answer.Success.PENDING),
+                                    ReversalDraft::read)));
+
+    private TransferEndpoints() {}
+
+    private static Endpoint<Wallets> transfer(int number, String path) {
+        return new Endpoint<>(
+                number,
+                Endpoint.Method.POST,
+                path,
+                Endpoint.Scope.WRITE,
+                "Moves money between two accounts",
+                WalletFields.OF_TRANSFER,
+                Optional.of(WalletFields.TRANSACTION_ID),
+                SUBMIT);
+    }
+
+    private static Endpoint<Wallets> batch() {
+        return new Endpoint<>(
+                113,
+                Endpoint.Method.POST,
+                "/v1/transfers/batch",
+                Endpoint.Scope.WRITE,
+                "Makes many transfers, each with an outcome of its own",
+                List.of(),
+                Optional.empty(),
+                new Verb.Batch<>(
+                        "transfers",
+                        transfer(112, "/v1/transfers"),
+                        SUBMIT,
+                        Optional.of(TransferPacking::new)));
+    }
+
+    private static Read<Verb.Intent<Wallets>> read(Request request) {
+
+        String from = request.get(WalletFields.FROM);
+        return transfer(request, WalletFields.TRANSACTION_ID, from, request.get(WalletFields.TO))
+                .then(plain -> Read.good(intent(request, plain.with(note(request)))));
+    }
+
+    private static Note note(Request request) {
+        return new Note(
+                request.find(WalletFields.DESCRIPTION).orElse(""),
+                request.find(WalletFields.METADATA).orElse(Metadata.NONE),
+                Optional.empty());
+    }
+
+    /** The transfer that a request with the usual fields asks for. */
+    static Read<Transfer> transfer(Request request, Field<String> idField, String from, String to) {
+        if (from.equals(to)) {
+            return Read.bad(
+                    Transfer.SAME_ACCOUNT,
+                    WalletFields.TO.name(),
+                    "from_account and to_account are the same");
+        }
+        Optional<Currency> currency = Catalog.currency(request);
+        if (currency.isEmpty()) {
+            return Catalog.unknownCurrency(request);
+        }
+        CommandId id = CommandId.of(request.get(idField));
+        int number = currency.get().number();
+        return Amounts.positive(
+                        WalletFields.AMOUNT.name(),
+                        request.get(WalletFields.AMOUNT),
+                        currency.get())
+                .then(
+                        amount ->
+                                Read.good(
+                                        Transfer.of(
+                                                id, request.tenant(), from, to, amount, number)));
+    }
+
+    /** Inside a partition a transfer is done at once, whatever its strategy. */
+    private static Verb.Intent<Wallets> intent(Request request, Transfer transfer) {
+        boolean isAwaited = !request.find(WalletFields.WAIT).equals(Optional.of("decided"));
+        boolean isTried = request.find(WalletFields.STRATEGY).equals(TCC);
+        return new Verb.Intent<>(
+                Catalog.of(request).route(transfer),
+                transfer.note().isEmpty() ? transfer : new NotedTransfer(transfer),
+                partition ->
+                        isTried
+                                ? GroupTransfer.single(transfer, partition, isAwaited)
+                                : new TransferAcross(transfer, partition, isAwaited));
+    }
+
+    private static Read<Verb.Asking<Wallets>> lookUp(Request request) {
+        return lookUp(request, false, TransferEvent::document);
+    }
+
+    private static Read<Verb.Asking<Wallets>> phases(Request request) {
+        return lookUp(
+                request,
+                true,
+                (event, state, moment) ->
+                        phases(event, state, moment).document(event.transfer(state)));
+    }
+
+    /** Prefers the row of an open group, which has steps that its first event lacks. */
+    private static Phases phases(TransferEvent event, Wallets state, Moment moment) {
+        OpenGroup.Id id = OpenGroup.Id.of(event.transfer(state));
+        return TccGroups.of(state)
+                .group(id)
+                .map(TccPhases::open)
+                .or(() -> Holds.of(state).holdGroup(id).map(open -> open.phases()))
+                .orElseGet(() -> event.phases(moment));
+    }
+
+    /** Renders the event that a transfer id points to. */
+    private interface Shown {
+        Document of(TransferEvent event, Wallets state, Moment moment);
+    }
+
+    private static Read<Verb.Asking<Wallets>> lookUp(
+            Request request, boolean takesGroups, Shown shown) {
+        return Read.good(
+                TransferSearch.of(
+                        request,
+                        (event, state, moment) ->
+                                takesGroups || !event.isGroup()
+                                        ? Answer.done(shown.of(event, state, moment))
+                                        : Answer.rejected(WalletRejection.TRANSFER_NOT_FOUND)));
+    }
+}

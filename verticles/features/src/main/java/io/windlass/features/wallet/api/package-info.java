@@ -1,0 +1,2 @@
+/** The HTTP endpoints of the wallet, with their results and OpenAPI descriptions. */
+package io.windlass.features.wallet.api;

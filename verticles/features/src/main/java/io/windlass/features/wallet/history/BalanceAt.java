@@ -1,0 +1,130 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.base.wire.Timestamps;
+import io.windlass.features.wallet.history.AccountTrail.Stop;
+import io.windlass.features.wallet.ledger.Balances;
+import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.WalletAccount;
+import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Reads an account's balances at a past moment.
+ *
+ * @param tenant the owning tenant
+ * @param accountId its id
+ * @param then the moment; empty for the newest event
+ * @param shown renders the result
+ */
+public record BalanceAt(int tenant, String accountId, Optional<PastMoment> then, Shown shown)
+        implements Question<Wallets> {
+    /** Renders the result as a response body. */
+    public interface Shown {
+        Document of(Found found, Wallets state);
+    }
+
+    /**
+     * The past state of an account.
+     *
+     * @param account the current account
+     * @param standing its balances at the requested moment
+     * @param stop its latest event at that moment
+     * @param earlier its event before {@code stop}
+     * @param cut the partition's latest event at that moment
+     */
+    public record Found(
+            WalletAccount account,
+            Balances standing,
+            Stop stop,
+            Optional<Stop> earlier,
+            Moment cut) {}
+
+    @Override
+    public Finding<Wallets> ask(Wallets state, Moment now) {
+        Optional<WalletAccount> account = state.find(tenant, accountId);
+        if (account.isEmpty()) {
+            return new Finding.Found<>(Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND));
+        }
+        return then.flatMap(moment -> moment.refusal(accountId, now))
+                .<Finding<Wallets>>map(Finding.Found::new)
+                .orElseGet(
+                        () ->
+                                new Finding.Traced<>(
+                                        log ->
+                                                read(
+                                                        log,
+                                                        account.get(),
+                                                        StandingHistory.of(state))));
+    }
+
+    private Function<Wallets, Finding<Wallets>> read(
+            LoggedEvents<Wallets> log, WalletAccount account, StandingHistory past) {
+        long sequence = then.map(moment -> moment.sequence(log)).orElse(log.newest().sequence());
+        AccountTrail trail = new AccountTrail(log, account);
+        Optional<Stop> stop = trail.until(sequence);
+        if (stop.isEmpty()) {
+            return state -> new Finding.Found<>(notOpenYet(account));
+        }
+        Optional<Balances> standing = past.after(stop.get(), trail, log);
+        if (standing.isEmpty()) {
+            return state -> new Finding.Traced<>(again -> read(again, account, past));
+        }
+        Optional<Stop> earlier =
+                stop.get().version() == 1
+                        ? Optional.empty()
+                        : Optional.of(trail.before(stop.get()));
+        Moment cut = log.moment(sequence);
+        Found found = new Found(account, standing.get(), stop.get(), earlier, cut);
+        return state -> new Finding.Found<>(Answer.done(shown.of(found, state)));
+    }
+
+    /** The answer to a question about the time before an account was opened. */
+    static Answer notOpenYet(WalletAccount account) {
+        String openedAt = Timestamps.format(account.profile().openedAtNanos());
+        return Answer.rejected(
+                WalletRejection.ACCOUNT_NOT_FOUND, out -> out.text("opened_at", openedAt));
+    }
+
+    /** Renders past balances in the same format as current ones. */
+    public static Document balance(Found found, Wallets state) {
+        return balance(found.account, found.standing, found.cut, state);
+    }
+
+    /** Renders {@code standing} as of {@code then} in the same format as current balances. */
+    static Document balance(WalletAccount account, Balances standing, Moment then, Wallets state) {
+        String accountId = state.idOf(account.profile());
+        Currency currency = state.currency(account.profile().currency());
+        return out -> {
+            out.text("account_id", accountId);
+            out.text("currency", currency.code());
+            WalletDocuments.balances(out, currency, standing);
+            WalletDocuments.moment(out, then);
+        };
+    }
+
+    /** Renders the balances with the event that produced them. */
+    public static Document explanation(Found found, Wallets state) {
+        Document balance = balance(found, state);
+        Currency currency = state.currency(found.account.profile().currency());
+        Document event =
+                StatementRow.of(found.stop, found.earlier)
+                        .document(state.idOf(found.account.profile()), currency, state);
+        return out -> {
+            balance.write(out);
+            out.object("event", event);
+            StatementRow.textOrNull(
+                    out,
+                    "previous_position",
+                    found.earlier.map(stop -> stop.logged().moment().position()));
+        };
+    }
+}

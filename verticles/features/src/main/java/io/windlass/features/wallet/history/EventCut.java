@@ -1,0 +1,133 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.field.Read;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+
+/**
+ * A point in the history of all partitions: the last included sequence of each. A missing partition
+ * counts as sequence 0.
+ *
+ * @param sequences the sequences by partition number
+ */
+public record EventCut(SortedMap<Integer, Long> sequences) {
+    public static final EventCut BEGINNING = new EventCut(new TreeMap<>());
+
+    static final int PARTITIONS_MAX = 1_024;
+    private static final String POSITION = "[1-9][0-9]{0,8}:[0-9]{1,18}";
+
+    private static final String CUT = POSITION + "(," + POSITION + ")*";
+
+    /** Text such as {@code 1:5,2:44}. */
+    public static final FieldType<String> TEXT = new CutText("^" + CUT + "$", PARTITIONS_MAX * 29);
+
+    /** Stands for the newest event of each partition. */
+    public static final String NOW = "now";
+
+    static final FieldType<String> TEXT_OR_NOW =
+            new CutText("^(" + NOW + "|" + CUT + ")$", PARTITIONS_MAX * 29);
+
+    /** Text such as {@code 1:5,2:44-1:9,2:50}: two cuts. */
+    public static final FieldType<String> BETWEEN =
+            new CutText("^" + CUT + "-" + CUT + "$", 2 * PARTITIONS_MAX * 29);
+
+    /** A list of texts that {@link #read} takes, or null for the newest events. */
+    static final FieldType<List<String>> POSITIONS = new Positions();
+
+    /**
+     * Matches possessively, since Java takes stack for each turn of a group; OpenAPI cannot say so.
+     */
+    private record CutText(FieldType<String> described, FieldType<String> matched)
+            implements FieldType<String> {
+        CutText(String pattern, int charsMax) {
+            this(
+                    FieldTypes.text(pattern, charsMax, INVALID_FIELD),
+                    FieldTypes.text(pattern.replace(")*", ")*+"), charsMax, INVALID_FIELD));
+        }
+
+        @Override
+        public Read<String> read(String name, Object raw) {
+            return matched.read(name, raw);
+        }
+
+        @Override
+        public Document schema() {
+            return described.schema();
+        }
+    }
+
+    private static final class Positions implements FieldType<List<String>> {
+        private final FieldType<List<String>> list =
+                FieldTypes.list(FieldTypes.name(INVALID_FIELD), PARTITIONS_MAX);
+
+        @Override
+        public Read<List<String>> read(String name, Object raw) {
+            return raw.equals(NULL) ? Read.good(List.of()) : list.read(name, raw);
+        }
+
+        @Override
+        public Document schema() {
+            return list.schema();
+        }
+    }
+
+    /** Validates and parses {@code positions}; empty if the list is empty. */
+    public static Read<Optional<EventCut>> read(String field, List<String> positions) {
+        if (positions.isEmpty()) {
+            return Read.good(Optional.empty());
+        }
+        return TEXT.read(field, String.join(",", positions))
+                .then(text -> Read.good(Optional.of(of(text))));
+    }
+
+    /** Parses text that {@link #TEXT} has validated. */
+    public static EventCut of(String text) {
+        return of(List.of(text.split(",", -1)));
+    }
+
+    /** Reads positions. */
+    static EventCut of(List<String> positions) {
+        SortedMap<Integer, Long> sequences = new TreeMap<>();
+        for (String position : positions) {
+            int colon = position.indexOf(':');
+            sequences.merge(
+                    Integer.valueOf(position.substring(0, colon)),
+                    Long.valueOf(position.substring(colon + 1)),
+                    Math::max);
+        }
+        return new EventCut(sequences);
+    }
+
+    /** The sequence of a partition, 0 before its first event. */
+    long sequence(int partition) {
+        return sequences.getOrDefault(partition, 0L);
+    }
+
+    /** Returns a copy with {@code partition} at {@code sequence}. */
+    EventCut with(int partition, long sequence) {
+        SortedMap<Integer, Long> next = new TreeMap<>(sequences);
+        next.put(partition, sequence);
+        return new EventCut(next);
+    }
+
+    List<String> positions() {
+        return sequences.entrySet().stream().map(EventCut::position).toList();
+    }
+
+    String text() {
+        StringJoiner text = new StringJoiner(",");
+        sequences.entrySet().forEach(entry -> text.add(position(entry)));
+        return text.toString();
+    }
+
+    private static String position(Map.Entry<Integer, Long> entry) {
+        return entry.getKey() + ":" + entry.getValue();
+    }
+}

@@ -1,0 +1,134 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.accounts.AccountEvent;
+import io.windlass.features.wallet.accounts.CurrencyEvent;
+import io.windlass.features.wallet.holds.HoldDocument;
+import io.windlass.features.wallet.holds.HoldEvent;
+import io.windlass.features.wallet.holds.LegsApplied;
+import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.PostingEvent;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.TransferEvent;
+import io.windlass.features.wallet.ledger.WalletAccount;
+import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.CreditDecided;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Notice;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An event as published to external consumers.
+ *
+ * @param tenant the owning tenant; empty for events shared by all tenants
+ * @param data the payload, with the balances of the accounts that it has touched
+ */
+public record EventData(Optional<Integer> tenant, Document data) {
+    /** Converts an event; empty for internal events between partitions. */
+    static Optional<EventData> of(Event<Wallets> event, Moment moment, Wallets state) {
+        if (event instanceof TransferEvent transfer) {
+            Transfer first = transfer.transfer(state);
+            Document document =
+                    transfer.isGroup()
+                            ? out -> out.text("transaction_id", first.id().words())
+                            : transfer.document(state, moment);
+            return of(event, first.tenant(), state, withHolds(document, event, moment, state));
+        }
+        if (event instanceof PostingEvent posted) {
+            Document document =
+                    event instanceof HoldEvent hold ? hold.document(state, moment) : out -> {};
+            Document shown = withHolds(document, event, moment, state);
+            return posted.postings().stream()
+                    .findFirst()
+                    .map(posting -> state.account(posting.handle()).profile().tenant())
+                    .flatMap(tenant -> of(event, tenant, state, shown));
+        }
+        if (event instanceof CreditDecided credit) {
+            Transfer transfer = credit.cause().transfer();
+            String status = credit.to().isPresent() ? "CREDITED" : "REFUSED";
+            Document document = WalletDocuments.under(status, transfer, state, moment);
+            return of(event, transfer.tenant(), state, document);
+        }
+        if (event instanceof AccountEvent.Changed changed) {
+            return of(event, changed.change().tenant(), state, answer(event, moment, state));
+        }
+        if (event instanceof AccountEvent.AccountOpened opened) {
+            return of(event, opened.opening().tenant(), state, answer(event, moment, state));
+        }
+        return event instanceof CurrencyEvent
+                ? Optional.of(new EventData(Optional.empty(), answer(event, moment, state)))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns one notice per affected account, keyed by account id. A refusal affects no account
+     * and is keyed by the payer.
+     */
+    public static List<Notice> notices(Event<Wallets> event, Moment moment, Wallets state) {
+        Optional<EventData> told = of(event, moment, state);
+        Optional<Integer> tenant = told.flatMap(EventData::tenant);
+        if (tenant.isEmpty()) {
+            return List.of();
+        }
+        Document data = told.get().data;
+        return accounts(event, state).stream()
+                .map(account -> new Notice(tenant.get(), account, data, Optional.empty()))
+                .toList();
+    }
+
+    private static List<String> accounts(Event<Wallets> event, Wallets state) {
+        List<AccountStep> steps = AccountStep.all(event);
+        if (steps.isEmpty() && event instanceof TransferEvent refused) {
+            return List.of(refused.transfer(state).from().text());
+        }
+        return steps.stream().map(step -> state.idOf(step.handle())).toList();
+    }
+
+    /** Appends the holds that the legs of a group have placed, captured or voided, if any. */
+    private static Document withHolds(
+            Document document, Event<Wallets> event, Moment moment, Wallets state) {
+        Optional<LegsApplied> applied = LegsApplied.of(event);
+        if (applied.isEmpty() || applied.get().holds().isEmpty()) {
+            return document;
+        }
+        List<HoldDocument> holds =
+                applied.get().holds().stream()
+                        .map(one -> HoldDocument.of(one.hold(), one.status(), state, moment))
+                        .toList();
+        return out -> {
+            document.write(out);
+            out.list("holds", holds);
+        };
+    }
+
+    private static Document answer(Event<Wallets> event, Moment moment, Wallets state) {
+        return ((Answer.Accepted) event.answer(state, moment)).document();
+    }
+
+    /** Appends the posted balances of the affected accounts to {@code document}. */
+    private static Optional<EventData> of(
+            Event<Wallets> event, int tenant, Wallets state, Document document) {
+        List<Document> balances =
+                AccountStep.all(event).stream().map(step -> balance(step, state)).toList();
+        Document data =
+                out -> {
+                    document.write(out);
+                    out.list("balances", balances);
+                };
+        return Optional.of(new EventData(Optional.of(tenant), data));
+    }
+
+    private static Document balance(AccountStep step, Wallets state) {
+        WalletAccount account = state.account(step.handle());
+        String accountId = state.idOf(account.profile());
+        Currency currency = state.currency(account.profile().currency());
+        return out -> {
+            out.text("account_id", accountId);
+            out.text("posted", currency.format(step.posted()));
+        };
+    }
+}

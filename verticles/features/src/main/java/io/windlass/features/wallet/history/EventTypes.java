@@ -1,0 +1,110 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.accounts.AccountEvent;
+import io.windlass.features.wallet.accounts.CurrencyEvent;
+import io.windlass.features.wallet.accounts.StripingEvent;
+import io.windlass.features.wallet.holds.BranchPaid;
+import io.windlass.features.wallet.holds.CaptureEvent;
+import io.windlass.features.wallet.holds.HoldEvent;
+import io.windlass.features.wallet.holds.HoldGroupEvent;
+import io.windlass.features.wallet.holds.PartEnded;
+import io.windlass.features.wallet.holds.PartHeard;
+import io.windlass.features.wallet.holds.PartTried;
+import io.windlass.features.wallet.ledger.NotedRefused;
+import io.windlass.features.wallet.ledger.TransferNoted;
+import io.windlass.features.wallet.ledger.TransferRefused;
+import io.windlass.features.wallet.ledger.Transferred;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.orders.AccountOrdered;
+import io.windlass.features.wallet.orders.TransferOrdered;
+import io.windlass.features.wallet.saga.CreditDecided;
+import io.windlass.features.wallet.saga.ReserveRefused;
+import io.windlass.features.wallet.saga.TransferEnded;
+import io.windlass.features.wallet.saga.TransferReserved;
+import io.windlass.features.wallet.tcc.BranchEnded;
+import io.windlass.features.wallet.tcc.BranchTried;
+import io.windlass.features.wallet.tcc.GroupEvent;
+import io.windlass.features.wallet.tcc.GroupHeard;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.MessageTypes;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.MessageType;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The types of the wallet's events, as clients name them. */
+public final class EventTypes {
+    /** Every event of the wallet. */
+    public static final List<MessageType<Event<Wallets>>> ALL =
+            MessageTypes.of(
+                    AccountEvent.class,
+                    StripingEvent.class,
+                    Transferred.class,
+                    TransferRefused.class,
+                    TransferNoted.class,
+                    NotedRefused.class,
+                    TransferReserved.class,
+                    ReserveRefused.class,
+                    TransferEnded.class,
+                    GroupEvent.class,
+                    HoldGroupEvent.class,
+                    CurrencyEvent.class,
+                    CreditDecided.class,
+                    TransferOrdered.class,
+                    AccountOrdered.class,
+                    HoldEvent.class,
+                    GroupHeard.class,
+                    BranchTried.class,
+                    BranchEnded.class,
+                    BranchPaid.class,
+                    PartTried.class,
+                    PartEnded.class,
+                    PartHeard.class,
+                    CaptureEvent.class);
+
+    /** Parses comma-separated type names into type numbers. */
+    static final FieldType<Set<Integer>> NAMES = new Names();
+
+    private EventTypes() {}
+
+    /** The numbers of some types. */
+    static Set<Integer> numbers(String... names) {
+        return ((Read.Good<Set<Integer>>) NAMES.read("types", String.join(",", names))).value();
+    }
+
+    private static final class Names implements FieldType<Set<Integer>> {
+        private final SortedMap<String, Integer> numbers = new TreeMap<>();
+
+        Names() {
+            for (MessageType<Event<Wallets>> type : ALL) {
+                numbers.put(type.name(), type.number());
+            }
+        }
+
+        @Override
+        public Read<Set<Integer>> read(String name, Object raw) {
+            Set<Integer> wanted = new HashSet<>();
+            for (String one : String.valueOf(raw).split(",", -1)) {
+                Integer number = numbers.get(one);
+                if (number == null) {
+                    return Read.bad(
+                            INVALID_FIELD,
+                            name,
+                            name + " are some of " + String.join(",", numbers.keySet()));
+                }
+                wanted.add(number);
+            }
+            return Read.good(wanted);
+        }
+
+        @Override
+        public Document schema() {
+            return out -> out.text("type", "string");
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.field.TimeType;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The fields of questions about the past, and of lists. */
+public final class HistoryFields {
+    private static final int LIMIT_MAX = 1_000;
+    private static final int LIMIT_DEFAULT = 100;
+    private static final int CURSOR_CHARS_MAX = 120;
+    private static final int PREFIX_CHARS_MAX = 256;
+    private static final String TIME = "2026-11-22T09:00:00Z";
+
+    public static final Field<Long> AT_TIME =
+            optional("at_time", new TimeType(FieldType.INVALID_FIELD), TIME);
+    public static final Field<String> AT_POSITION =
+            optional(
+                    "at_position",
+                    FieldTypes.text("^[1-9][0-9]{0,8}:[0-9]{1,18}$", 28, FieldType.INVALID_FIELD),
+                    "1:18");
+    public static final Field<Long> FROM =
+            optional("from", new TimeType(FieldType.INVALID_FIELD), "2026-11-01T00:00:00Z");
+    public static final Field<Long> TO =
+            optional("to", new TimeType(FieldType.INVALID_FIELD), "2027-12-01T00:00:00Z");
+    public static final Field<Long> LIMIT =
+            optional("limit", FieldTypes.digits(1, LIMIT_MAX), "100");
+    public static final Field<String> ORDER =
+            optional(
+                    "order", FieldTypes.choice(List.of("asc", "desc"), Function.identity()), "asc");
+    public static final Field<String> CURSOR =
+            optional(
+                    "cursor",
+                    FieldTypes.text("^[A-Za-z0-9_-]+$", CURSOR_CHARS_MAX, FieldType.INVALID_FIELD),
+                    "AQ");
+    public static final Field<String> PREFIX =
+            optional("prefix", FieldTypes.words(PREFIX_CHARS_MAX), "al");
+
+    /** The cursor of the account list. */
+    public static final Field<Long> ACCOUNTS_CURSOR =
+            optional("cursor", FieldTypes.digits(1, Long.MAX_VALUE), "1");
+
+    /** The cut after which the events begin. */
+    public static final Field<String> FROM_CUT = optional("from", EventCut.TEXT_OR_NOW, "1:1,2:44");
+
+    /** The cursor of event and journal pages. */
+    public static final Field<String> EVENTS_CURSOR =
+            optional("cursor", EventCut.BETWEEN, "1:1-1:5");
+
+    /** The last event of each partition in a journal. */
+    public static final Field<String> TO_CUT = optional("to", EventCut.TEXT, "1:1");
+
+    /** The last event of each partition in a trial balance. */
+    public static final Field<String> AT_CUT = optional("cut", EventCut.TEXT, "1:1");
+
+    public static final Field<String> ACCOUNT =
+            optional("account_id", WalletFields.ACCOUNT_ID.type(), "alice");
+    public static final Field<Set<Integer>> TYPES =
+            optional("types", EventTypes.NAMES, "Transferred");
+
+    public static final Field<List<String>> ACCOUNT_IDS =
+            Field.body(
+                    "accounts",
+                    FieldTypes.list(WalletFields.ACCOUNT_ID.type(), LIMIT_MAX),
+                    "[\"alice\",\"bank\"]");
+    public static final Field<List<String>> CUT =
+            Field.optional("cut", EventCut.POSITIONS, "[\"1:4\"]");
+
+    private HistoryFields() {}
+
+    /** The requested page size, or the default. */
+    public static int limit(Request request) {
+        return request.find(LIMIT).map(Long::intValue).orElse(LIMIT_DEFAULT);
+    }
+
+    private static <T> Field<T> optional(String name, FieldType<T> type, String example) {
+        return new Field<>(
+                name,
+                Field.Place.QUERY,
+                Field.Presence.OPTIONAL,
+                type,
+                example,
+                FieldType.INVALID_FIELD);
+    }
+}

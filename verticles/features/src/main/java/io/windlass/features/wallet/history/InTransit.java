@@ -1,0 +1,156 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.holds.HoldGroup;
+import io.windlass.features.wallet.holds.HoldLeg;
+import io.windlass.features.wallet.holds.OpenHoldGroup;
+import io.windlass.features.wallet.holds.TriedHold;
+import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.saga.OpenTransfer;
+import io.windlass.features.wallet.tcc.Leg;
+import io.windlass.features.wallet.tcc.OpenGroup;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.query.Survey;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.Cut;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Transfers between partitions that have begun and not ended, the oldest first.
+ *
+ * @param tenant the owning tenant
+ */
+public record InTransit(int tenant) implements Survey<InTransit.Part> {
+    private static final int ROWS_MAX = 1_000;
+
+    /** The open transfers of one partition: their number, and the oldest of them. */
+    record Part(long count, List<Row> oldest) {}
+
+    /** An open transfer; its id counts for the account {@code coordinator}. */
+    record Row(Transfer transfer, String coordinator, Currency money, int partition, Moment begun)
+            implements Document {
+        @Override
+        public void write(DocumentWriter out) {
+            out.text("transaction_id", transfer.id().words());
+            out.text("from_account", transfer.from().text());
+            out.text("to_account", transfer.to().text());
+            out.text("amount", money.format(transfer.amount()));
+            out.text("currency", money.code());
+            out.text("to_partition", Integer.toString(partition));
+            WalletDocuments.moment(out, begun);
+            out.text("coordinator_account", coordinator);
+        }
+    }
+
+    @Override
+    public Part part(Cut cut, Moment moment) {
+        Map<Integer, Currency> currencies = new HashMap<>();
+        cut.forEach(Currency.ROWS, row -> currencies.put(row.number(), row));
+        List<Row> rows = new ArrayList<>();
+        cut.forEach(
+                OpenTransfer.ROWS,
+                open -> {
+                    Transfer transfer = Transfer.read(new Source(cut.bytes(open.reference())));
+                    if (transfer.tenant() == tenant) {
+                        rows.add(
+                                new Row(
+                                        transfer,
+                                        transfer.from().text(),
+                                        currencies.get(transfer.currency()),
+                                        open.partition(),
+                                        new Moment(
+                                                moment.partition(),
+                                                open.sequence(),
+                                                open.timeNanos())));
+                    }
+                });
+        OpenGroup.ROWS.forEach(
+                cut, open -> rows.addAll(rows(open, currencies, moment.partition())));
+        OpenHoldGroup.ROWS.forEach(cut, open -> rows.addAll(rows(open, currencies)));
+        TriedHold.ROWS.forEach(
+                cut, hold -> row(hold, currencies, moment.partition()).ifPresent(rows::add));
+        return new Part(rows.size(), oldest(rows));
+    }
+
+    /** The row of a hold that is waiting for the receiver's partition. */
+    private Optional<Row> row(TriedHold hold, Map<Integer, Currency> currencies, int partition) {
+        Transfer order = hold.cause().hold().order();
+        Moment begun = new Moment(partition, hold.begunAt(), hold.timeNanos());
+        return order.tenant() == tenant
+                ? Optional.of(
+                        new Row(
+                                order,
+                                order.from().text(),
+                                currencies.get(order.currency()),
+                                hold.cause().partition(),
+                                begun))
+                : Optional.empty();
+    }
+
+    /** The transfers of a group with an account outside the coordinator's partition. */
+    private List<Row> rows(OpenGroup open, Map<Integer, Currency> currencies, int coordinator) {
+        Moment begun = open.steps().get(0).moment();
+        return open.group().legs().stream()
+                .filter(leg -> leg.transfer().tenant() == tenant && !leg.isHere())
+                .map(
+                        leg ->
+                                new Row(
+                                        leg.transfer(),
+                                        open.group().first().from().text(),
+                                        currencies.get(leg.transfer().currency()),
+                                        leg.to() == Leg.HERE ? coordinator : leg.to(),
+                                        begun))
+                .toList();
+    }
+
+    /**
+     * The first leg of a group with hold legs, and its other transfers and holds for a receiver
+     * that have an account outside the coordinator's partition.
+     */
+    private List<Row> rows(OpenHoldGroup open, Map<Integer, Currency> currencies) {
+        HoldGroup group = open.group();
+        List<Row> rows = new ArrayList<>();
+        for (HoldLeg leg : group.tenant() == tenant ? group.legs() : List.<HoldLeg>of()) {
+            boolean isOutside = leg.isAcross() || leg.from().partition() != group.coordinator();
+            boolean isKnown = leg.amount() > 0 && !leg.to().account().isEmpty();
+            if (leg.index() == 0 || (isOutside && isKnown)) {
+                Transfer shown = leg.index() == 0 ? open.first() : leg.transfer(group.id(), tenant);
+                rows.add(
+                        new Row(
+                                shown,
+                                open.first().from().text(),
+                                currencies.get(shown.currency()),
+                                leg.to().partition(),
+                                open.begun()));
+            }
+        }
+        return rows;
+    }
+
+    private static List<Row> oldest(List<Row> rows) {
+        return rows.stream()
+                .sorted(Comparator.comparingLong(row -> row.begun().timeNanos()))
+                .limit(ROWS_MAX)
+                .toList();
+    }
+
+    @Override
+    public Answer join(List<Part> parts) {
+        long count = parts.stream().mapToLong(Part::count).sum();
+        List<Row> rows = oldest(parts.stream().flatMap(part -> part.oldest().stream()).toList());
+        return Answer.done(
+                out -> {
+                    out.number("total", count);
+                    out.list("rows", rows);
+                });
+    }
+}

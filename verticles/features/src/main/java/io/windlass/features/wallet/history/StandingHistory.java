@@ -1,0 +1,138 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.features.wallet.history.AccountTrail.Stop;
+import io.windlass.features.wallet.ledger.Balances;
+import io.windlass.features.wallet.ledger.WalletEvent;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.query.LoggedEvents;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Reconstructs an account's complete {@link Balances} after a given event. Plain transfers record
+ * only the posted balance, so the other fields come from the latest earlier events that record
+ * them.
+ *
+ * <p>Those events are rare. They are indexed lazily, in one scan of the log shared by all accounts.
+ * Used on the worker that reads the log.
+ */
+public final class StandingHistory {
+    /** The number of events to walk back before using the index. */
+    private static final int STEPS_MAX = 64;
+
+    /** The maximum number of events indexed per call, so that other log readers get a turn. */
+    private static final long READ_MAX = 200_000;
+
+    /** Caps the index at 32 MB. Events beyond it are walked one by one. */
+    private static final int PLACES_MAX = 2_000_000;
+
+    private long[] handles = new long[1_024];
+    private long[] sequences = new long[1_024];
+    private int count;
+
+    /** Every event before this one has been read. */
+    private long next = 1;
+
+    static StandingHistory of(Wallets state) {
+        return state.part(StandingHistory.class);
+    }
+
+    /** The fields found so far while walking backwards. */
+    private static final class Told {
+        private OptionalLong held = OptionalLong.empty();
+        private OptionalLong incoming = OptionalLong.empty();
+        private Optional<Balances> standing = Optional.empty();
+
+        /** Fills missing fields from an older event; returns true once all are known. */
+        boolean isAll(AccountStep step) {
+            held = held.isPresent() ? held : step.held();
+            incoming = incoming.isPresent() ? incoming : step.incoming();
+            standing = standing.or(step::standing);
+            return held.isPresent() && incoming.isPresent() && standing.isPresent();
+        }
+
+        Balances balances(Stop stop) {
+            Balances then = standing.orElseThrow();
+            return new Balances(
+                    then.state(),
+                    then.overdraftLimit(),
+                    stop.step().posted(),
+                    held.orElseThrow(),
+                    incoming.orElseThrow(),
+                    stop.version());
+        }
+    }
+
+    /**
+     * Returns the balances after {@code stop}; empty if indexing is unfinished and the call must be
+     * repeated.
+     */
+    Optional<Balances> after(Stop stop, AccountTrail trail, LoggedEvents<Wallets> log) {
+        Told told = new Told();
+        Stop at = stop;
+        for (int steps = 1; !told.isAll(at.step()); steps++) {
+            if (steps > STEPS_MAX) {
+                read(log, at.sequence());
+                if (at.sequence() < next) {
+                    find(trail.handle(), at.sequence(), log, told);
+                    break;
+                }
+                if (!isFull()) {
+                    return Optional.empty();
+                }
+            }
+            at = trail.before(at);
+        }
+        return Optional.of(told.balances(stop));
+    }
+
+    private boolean isFull() {
+        return count >= PLACES_MAX;
+    }
+
+    /** Extends the index towards {@code until}, by about {@link #READ_MAX} events at most. */
+    private void read(LoggedEvents<Wallets> log, long until) {
+        long end = next + READ_MAX;
+        while (next <= until && next < end && !isFull()) {
+            next =
+                    log.readOn(
+                            next, Integer.MAX_VALUE, StandingHistory::tellsPostedAlone, this::note);
+        }
+    }
+
+    private static boolean tellsPostedAlone(int type) {
+        return type == WalletEvent.TRANSFERRED || type == WalletEvent.TRANSFER_REFUSED;
+    }
+
+    private void note(LoggedEvents.Logged<Wallets> logged) {
+        for (AccountStep step : AccountStep.all(logged.event())) {
+            if (count == handles.length) {
+                handles = Arrays.copyOf(handles, 2 * count);
+                sequences = Arrays.copyOf(sequences, 2 * count);
+            }
+            handles[count] = step.handle();
+            sequences[count] = logged.moment().sequence();
+            count++;
+        }
+    }
+
+    /**
+     * Reads the account's indexed events backwards from {@code until} until {@code told} is
+     * complete.
+     */
+    private void find(long handle, long until, LoggedEvents<Wallets> log, Told told) {
+        for (int i = count - 1; i >= 0; i--) {
+            if (handles[i] == handle
+                    && sequences[i] <= until
+                    && log.at(sequences[i])
+                            .flatMap(logged -> AccountStep.of(logged.event(), handle))
+                            .filter(told::isAll)
+                            .isPresent()) {
+                return;
+            }
+        }
+        throw new Invariant("an account has no first event");
+    }
+}

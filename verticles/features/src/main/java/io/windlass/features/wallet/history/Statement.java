@@ -1,0 +1,173 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.base.wire.Timestamps;
+import io.windlass.features.wallet.history.AccountTrail.Stop;
+import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.WalletAccount;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Asks for a page of the statement of an account. The opening and closing balances are those of the
+ * whole statement.
+ *
+ * @param tenant the owning tenant
+ * @param accountId its id
+ * @param place where the page begins
+ * @param limit the maximum number of rows
+ */
+public record Statement(int tenant, String accountId, StatementCursor place, int limit)
+        implements Question<Wallets> {
+    /** The maximum number of events scanned per page, since few of them may have moved money. */
+    private static final int EVENTS_MAX = 20_000;
+
+    private static final int EVENTS_MIN = 64;
+
+    /**
+     * A page.
+     *
+     * @param opening the balance at the beginning, and when that was
+     * @param rows in the order asked for
+     * @param closing the balance at the end, and when that was
+     * @param next where the next page begins
+     */
+    private record Page(
+            Balance opening,
+            List<StatementRow> rows,
+            Balance closing,
+            Optional<StatementCursor> next) {}
+
+    private record Balance(long posted, long atNanos) {
+        Document document(Currency currency) {
+            return balance(currency.format(posted), atNanos);
+        }
+    }
+
+    /** The opening or the closing of a statement. */
+    static Document balance(String posted, long atNanos) {
+        return out -> {
+            out.text("balance", posted);
+            out.text("at", Timestamps.format(atNanos));
+        };
+    }
+
+    @Override
+    public Finding<Wallets> ask(Wallets state, Moment now) {
+        Optional<WalletAccount> account = state.find(tenant, accountId);
+        if (account.isEmpty()) {
+            return new Finding.Found<>(Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND));
+        }
+        long version = account.get().standing().version();
+        if (place.until() > now.sequence() || place.next() > version) {
+            return new Finding.Found<>(
+                    new Malformed(
+                            Malformed.UNKNOWN_POSITION,
+                            HistoryFields.CURSOR.name(),
+                            "the cursor names what this node does not have yet: ask again"));
+        }
+        return new Finding.Traced<>(log -> read(log, account.get()));
+    }
+
+    private Function<Wallets, Finding<Wallets>> read(
+            LoggedEvents<Wallets> log, WalletAccount account) {
+        long until = place.until() == 0 ? log.newest().sequence() : place.until();
+        AccountTrail trail = new AccountTrail(log, account);
+        boolean hasEnd = place.toNanos() != StatementCursor.NO_END;
+        long end = hasEnd ? Math.min(until, log.until(place.toNanos() - 1)) : until;
+        Optional<Stop> last = trail.until(end);
+        if (last.isEmpty()) {
+            return state -> new Finding.Found<>(BalanceAt.notOpenYet(account));
+        }
+        Optional<Stop> before =
+                place.fromNanos() == 0
+                        ? Optional.empty()
+                        : trail.until(log.until(place.fromNanos() - 1));
+        long openingNanos = Math.max(place.fromNanos(), account.profile().openedAtNanos());
+        long closingNanos = Math.min(place.toNanos(), log.moment(until).timeNanos());
+        Page page =
+                page(
+                        trail,
+                        new Balance(posted(before), openingNanos),
+                        new Balance(posted(last), closingNanos),
+                        before.map(Stop::version).orElse(0L) + 1,
+                        last.get().version(),
+                        until);
+        return state -> new Finding.Found<>(Answer.done(document(page, account, state)));
+    }
+
+    private static long posted(Optional<Stop> stop) {
+        return stop.map(found -> found.step().posted()).orElse(0L);
+    }
+
+    private Page page(
+            AccountTrail trail, Balance opening, Balance closing, long low, long high, long until) {
+        List<StatementRow> rows = new ArrayList<>();
+        boolean descending = place.descending();
+        long next = place.next() == 0 ? (descending ? high : low) : place.next();
+        int read = 0;
+        while (rows.size() <= limit && low <= next && next <= high && read < EVENTS_MAX) {
+            int wanted = Math.max(EVENTS_MIN, limit + 1 - rows.size());
+            long first = descending ? Math.max(low, next - wanted + 1) : next;
+            long last = descending ? next : Math.min(high, next + wanted - 1);
+            rows.addAll(rows(trail, first, last));
+            read += wanted;
+            next = descending ? first - 1 : last + 1;
+        }
+        if (rows.size() > limit) {
+            next = rows.get(limit).version();
+        }
+        boolean hasNext = low <= next && next <= high;
+        return new Page(
+                opening,
+                rows.subList(0, Math.min(limit, rows.size())),
+                closing,
+                hasNext ? Optional.of(place.at(until, next)) : Optional.empty());
+    }
+
+    /** The rows for versions {@code first} to {@code last}, in the requested order. */
+    private List<StatementRow> rows(AccountTrail trail, long first, long last) {
+        List<StatementRow> rows = new ArrayList<>();
+        Stop stop = trail.version(last);
+        while (stop.version() >= first) {
+            Optional<Stop> earlier =
+                    stop.version() == 1 ? Optional.empty() : Optional.of(trail.before(stop));
+            StatementRow row = StatementRow.of(stop, earlier);
+            if (row.isShown()) {
+                rows.add(row);
+            }
+            if (earlier.isEmpty()) {
+                break;
+            }
+            stop = earlier.get();
+        }
+        if (!place.descending()) {
+            Collections.reverse(rows);
+        }
+        return rows;
+    }
+
+    private Document document(Page page, WalletAccount account, Wallets state) {
+        Currency currency = state.currency(account.profile().currency());
+        List<Document> rows =
+                page.rows.stream().map(row -> row.document(accountId, currency, state)).toList();
+        Optional<String> next = page.next.map(StatementCursor::text);
+        return out -> {
+            out.object("opening", page.opening.document(currency));
+            out.list("rows", rows);
+            out.object("closing", page.closing.document(currency));
+            StatementRow.textOrNull(out, "next_cursor", next);
+        };
+    }
+}

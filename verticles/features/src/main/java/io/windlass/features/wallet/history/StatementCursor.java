@@ -1,0 +1,88 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import java.util.Base64;
+import java.util.Optional;
+
+/**
+ * A self-contained cursor into a statement. It never expires, and later events do not change its
+ * pages.
+ *
+ * @param account the lower half of the account's name hash
+ * @param descending whether the newest rows come first
+ * @param fromNanos the start time, inclusive
+ * @param toNanos the end time, exclusive; {@link #NO_END} for none
+ * @param until the last sequence included; 0 for the newest when the first page is read
+ * @param next the version of the next row; 0 for the first one
+ */
+public record StatementCursor(
+        long account, boolean descending, long fromNanos, long toNanos, long until, long next) {
+    static final long NO_END = Long.MAX_VALUE;
+    private static final int BYTES = 1 + 5 * Long.BYTES;
+
+    /** Returns the request's cursor, or that of the first page if it has none. */
+    public static Read<StatementCursor> of(Request request) {
+        long account = Wallets.name(request.tenant(), request.get(WalletFields.ACCOUNT_ID)).low();
+        Optional<String> text = request.find(HistoryFields.CURSOR);
+        if (text.isPresent()) {
+            return read(text.get())
+                    .filter(cursor -> cursor.account == account)
+                    .map(Read::good)
+                    .orElseGet(
+                            () ->
+                                    bad(
+                                            HistoryFields.CURSOR.name(),
+                                            "cursor must be the next_cursor of a page of this"
+                                                    + " account"));
+        }
+        long from = request.find(HistoryFields.FROM).orElse(0L);
+        long to = request.find(HistoryFields.TO).orElse(NO_END);
+        boolean descending = request.find(HistoryFields.ORDER).orElse("asc").equals("desc");
+        return from < to
+                ? Read.good(new StatementCursor(account, descending, from, to, 0, 0))
+                : bad(HistoryFields.TO.name(), "to must be later than from");
+    }
+
+    private static Read<StatementCursor> bad(String field, String detail) {
+        return Read.bad(FieldType.INVALID_FIELD, field, detail);
+    }
+
+    /** The cursor of the page that starts at {@code version}. */
+    StatementCursor at(long newest, long version) {
+        return new StatementCursor(account, descending, fromNanos, toNanos, newest, version);
+    }
+
+    String text() {
+        Sink sink = new Sink(BYTES).u8(descending ? 1 : 0);
+        sink.u64(account).u64(fromNanos).u64(toNanos).u64(until).u64(next);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(sink.toBytes());
+    }
+
+    private static Optional<StatementCursor> read(String text) {
+        try {
+            byte[] bytes = Base64.getUrlDecoder().decode(text);
+            if (bytes.length != BYTES) {
+                return Optional.empty();
+            }
+            Source source = new Source(bytes);
+            boolean descending = source.u8() == 1;
+            return Optional.of(
+                            new StatementCursor(
+                                    source.u64(),
+                                    descending,
+                                    source.u64(),
+                                    source.u64(),
+                                    source.u64(),
+                                    source.u64()))
+                    .filter(cursor -> cursor.until > 0 && cursor.next > 0);
+        } catch (IllegalArgumentException notBase64) {
+            return Optional.empty();
+        }
+    }
+}

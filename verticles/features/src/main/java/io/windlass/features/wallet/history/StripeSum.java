@@ -1,0 +1,72 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.ledger.AccountProfile;
+import io.windlass.features.wallet.ledger.Balances;
+import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.WalletAccount;
+import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.rule.Moment;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * The balances of an account, added up over its stripes. The sums may leave 64 bits.
+ *
+ * @param stripes at least one
+ * @param moment the newest of the moments at which they were read
+ */
+public record StripeSum(String accountId, Currency currency, List<Balances> stripes, Moment moment)
+        implements Document {
+    /** The sum of one stripe, or of an account that has none. */
+    static StripeSum of(WalletAccount account, Balances standing, Moment moment, Wallets state) {
+        AccountProfile profile = account.profile();
+        return new StripeSum(
+                state.idOf(profile), state.currency(profile.currency()), List.of(standing), moment);
+    }
+
+    StripeSum plus(StripeSum other) {
+        return new StripeSum(
+                accountId,
+                currency,
+                Stream.concat(stripes.stream(), other.stripes.stream()).toList(),
+                other.moment.timeNanos() > moment.timeNanos() ? other.moment : moment);
+    }
+
+    /** The events of all stripes; the opening counts once. */
+    public long version() {
+        return sum(Balances::version).longValue() - stripes.size() + 1;
+    }
+
+    public boolean isEmpty() {
+        return Stream.of(sum(Balances::posted), sum(Balances::held), sum(Balances::incoming))
+                .allMatch(sum -> sum.signum() == 0);
+    }
+
+    BigInteger sum(ToLongFunction<Balances> part) {
+        return stripes.stream()
+                .map(stripe -> BigInteger.valueOf(part.applyAsLong(stripe)))
+                .reduce(BigInteger.ZERO, BigInteger::add);
+    }
+
+    /** Writes the members of {@link WalletDocuments#balances}. */
+    void writeBalances(DocumentWriter out) {
+        out.text("posted", currency.format(sum(Balances::posted)));
+        out.text("held", currency.format(sum(Balances::held)));
+        out.text("incoming", currency.format(sum(Balances::incoming)));
+        out.text("available", currency.format(sum(Balances::available)));
+        out.number("version", version());
+    }
+
+    @Override
+    public void write(DocumentWriter out) {
+        out.text("account_id", accountId);
+        out.text("currency", currency.code());
+        writeBalances(out);
+        WalletDocuments.moment(out, moment);
+    }
+}

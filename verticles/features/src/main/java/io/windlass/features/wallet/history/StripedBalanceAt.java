@@ -1,0 +1,136 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.ledger.Balances;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Rejected;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Reads the past balance of a striped account: each stripe at the same time. A position stands for
+ * the time of its event, which a first round looks up. Used for one request.
+ */
+public final class StripedBalanceAt implements Verb.Gathering<Wallets> {
+    private final int tenant;
+    private final String accountId;
+    private final Optional<PastMoment> then;
+    private final boolean explains;
+    private final List<Part> parts = new ArrayList<>();
+    private Optional<PastMoment> time;
+    private boolean seeksTime;
+    private Answer missing = Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND);
+
+    /** A stripe with its newest event at that time, and the moments of its last two events. */
+    private record Part(StripeSum sum, Document event, Moment last, Optional<Moment> earlier) {}
+
+    /** {@code then} is empty for the newest events; {@code explains} adds the last event. */
+    public StripedBalanceAt(
+            int tenant, String accountId, Optional<PastMoment> then, boolean explains) {
+        this.tenant = tenant;
+        this.accountId = accountId;
+        this.then = then;
+        this.explains = explains;
+        this.time = then.filter(moment -> moment.partition() == 0);
+        this.seeksTime = then.isPresent() && time.isEmpty();
+    }
+
+    @Override
+    public Question<Wallets> question(int index) {
+        return seeksTime ? this::seekTime : this::read;
+    }
+
+    private Finding<Wallets> seekTime(Wallets state, Moment now) {
+        PastMoment position = then.orElseThrow();
+        if (position.partition() != now.partition() || position.point() > now.sequence()) {
+            return new Finding.Found<>(PartitionParts.KEPT);
+        }
+        return new Finding.Traced<>(
+                log -> {
+                    long nanos =
+                            position.point() == 0 ? 0 : log.moment(position.point()).timeNanos();
+                    time = Optional.of(new PastMoment(0, nanos, nanos));
+                    return rows -> new Finding.Found<>(PartitionParts.KEPT);
+                });
+    }
+
+    private Finding<Wallets> read(Wallets state, Moment now) {
+        Optional<PastMoment> own =
+                then.filter(moment -> moment.partition() == now.partition()).or(() -> time);
+        return unlessMissing(new BalanceAt(tenant, accountId, own, this::keep).ask(state, now));
+    }
+
+    /** A stripe that was not open yet adds nothing. */
+    private Finding<Wallets> unlessMissing(Finding<Wallets> finding) {
+        if (finding instanceof Finding.Traced<Wallets> traced) {
+            return new Finding.Traced<>(
+                    log -> traced.trace().read(log).andThen(this::unlessMissing));
+        }
+        if (finding instanceof Finding.Found<Wallets> found
+                && found.answer() instanceof Rejected no
+                && no.rejection().equals(WalletRejection.ACCOUNT_NOT_FOUND)) {
+            missing = no;
+            return new Finding.Found<>(PartitionParts.KEPT);
+        }
+        return finding;
+    }
+
+    private Document keep(BalanceAt.Found found, Wallets state) {
+        StripeSum sum = StripeSum.of(found.account(), found.standing(), found.cut(), state);
+        StatementRow row = StatementRow.of(found.stop(), found.earlier());
+        parts.add(
+                new Part(
+                        sum,
+                        row.movement(accountId, sum.currency(), state),
+                        row.logged().moment(),
+                        found.earlier().map(stop -> stop.logged().moment())));
+        return sum;
+    }
+
+    @Override
+    public Optional<Answer> answer() {
+        if (seeksTime) {
+            seeksTime = false;
+            return time.isPresent()
+                    ? Optional.empty()
+                    : Optional.of(
+                            new Malformed(
+                                    Malformed.UNKNOWN_POSITION,
+                                    HistoryFields.AT_POSITION.name(),
+                                    "the wallet has no event at at_position"));
+        }
+        return Optional.of(
+                parts.stream()
+                        .map(Part::sum)
+                        .reduce(StripeSum::plus)
+                        .map(sum -> Answer.done(explains ? explanation(sum) : sum))
+                        .orElse(missing));
+    }
+
+    private Document explanation(StripeSum sum) {
+        Part newest =
+                Collections.max(parts, Comparator.comparing(Part::last, StripedStatement.ORDER));
+        Optional<String> previous =
+                Stream.concat(parts.stream().map(Part::last), newest.earlier.stream())
+                        .filter(moment -> !moment.equals(newest.last))
+                        .max(StripedStatement.ORDER)
+                        .map(Moment::position);
+        String balance = sum.currency().format(sum.sum(Balances::posted));
+        return out -> {
+            sum.write(out);
+            out.object("event", StatementRow.withBalance(newest.event, balance));
+            StatementRow.textOrNull(out, "previous_position", previous);
+        };
+    }
+}

@@ -1,0 +1,143 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.ledger.AccountKind;
+import io.windlass.features.wallet.ledger.AccountRow;
+import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Transit;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.query.Survey;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.Cut;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks double entry: in each partition and currency all balances add up to zero, with those of
+ * the accounts that partitions keep with each other. Money never leaves its tenant, so this holds
+ * for each tenant.
+ *
+ * @param tenant whose accounts are added up
+ */
+public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
+    /** The sums of one partition at a position, by the number of the currency. */
+    record Part(int partition, long sequence, SortedMap<Integer, Line> lines) {
+        Part(int partition, long sequence) {
+            this(partition, sequence, new TreeMap<>());
+        }
+
+        void addAccount(Currency currency, AccountKind kind, long posted) {
+            BigInteger sum = BigInteger.valueOf(posted);
+            BigInteger customers = kind == AccountKind.CUSTOMER ? sum : BigInteger.ZERO;
+            add(new Line(currency, sum, customers, BigInteger.ZERO, 1));
+        }
+
+        void addTransit(Currency currency, BigInteger balance) {
+            add(new Line(currency, balance, BigInteger.ZERO, balance, 0));
+        }
+
+        private void add(Line line) {
+            lines.merge(line.currency.number(), line, Line::plus);
+        }
+
+        private String position() {
+            return partition + ":" + sequence;
+        }
+
+        private Stream<Line> used() {
+            return lines.values().stream()
+                    .filter(line -> line.accounts > 0 || line.sum.signum() != 0);
+        }
+
+        private Document document() {
+            List<Document> documents = used().<Document>map(line -> line::writePart).toList();
+            return out -> {
+                out.text("partition", Integer.toString(partition));
+                out.text("position", position());
+                out.list("currencies", documents);
+            };
+        }
+    }
+
+    /** The sums of one currency; they may leave 64 bits, single balances do not. */
+    record Line(
+            Currency currency,
+            BigInteger sum,
+            BigInteger customers,
+            BigInteger transit,
+            long accounts) {
+        private Line plus(Line other) {
+            return new Line(
+                    currency,
+                    sum.add(other.sum),
+                    customers.add(other.customers),
+                    transit.add(other.transit),
+                    accounts + other.accounts);
+        }
+
+        private void writePart(DocumentWriter out) {
+            out.text("currency", currency.code());
+            out.text("sum", currency.format(sum));
+            out.number("accounts", accounts);
+            out.text("posted_customers", currency.format(customers));
+        }
+
+        private void writeTotal(DocumentWriter out) {
+            out.text("currency", currency.code());
+            out.text("sum", currency.format(sum));
+            out.text("posted_customers", currency.format(customers));
+            out.text("in_transit", currency.format(transit));
+        }
+    }
+
+    @Override
+    public Part part(Cut cut, Moment moment) {
+        Map<Integer, Currency> currencies = new HashMap<>();
+        cut.forEach(Currency.ROWS, row -> currencies.put(row.number(), row));
+        Part part = new Part(moment.partition(), moment.sequence());
+        cut.forEach(
+                AccountRow.ROWS,
+                row -> {
+                    if (row.tenant() == tenant) {
+                        part.addAccount(
+                                currencies.get(row.currency()),
+                                row.kind(),
+                                row.standing().posted());
+                    }
+                });
+        cut.forEach(
+                Transit.ROWS,
+                row -> {
+                    if (row.tenant() == tenant) {
+                        part.addTransit(currencies.get(row.currency()), row.balance());
+                    }
+                });
+        return part;
+    }
+
+    @Override
+    public Answer join(List<Part> parts) {
+        List<Line> lines = parts.stream().flatMap(Part::used).toList();
+        boolean balanced = lines.stream().allMatch(line -> line.sum.signum() == 0);
+        SortedMap<Integer, Line> sums = new TreeMap<>();
+        lines.forEach(line -> sums.merge(line.currency.number(), line, Line::plus));
+        List<Document> totals =
+                sums.values().stream().<Document>map(line -> line::writeTotal).toList();
+        List<Document> documents = parts.stream().map(Part::document).toList();
+        String cut = parts.stream().map(Part::position).collect(Collectors.joining(","));
+        return Answer.done(
+                out -> {
+                    out.flag("balanced", balanced);
+                    out.list("partitions", documents);
+                    out.text("cut", cut);
+                    out.list("totals", totals);
+                });
+    }
+}

@@ -1,0 +1,55 @@
+package io.windlass.features.wallet.holds;
+
+import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Posting;
+import io.windlass.features.wallet.ledger.PostingEvent;
+import io.windlass.features.wallet.ledger.WalletEvent;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.tcc.Branch;
+import io.windlass.features.wallet.tcc.Share;
+import io.windlass.features.wallet.tcc.TccGroups;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.channel.ChannelAddress;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+
+/**
+ * The receiver's partition applied a capture or release of a cross-partition hold.
+ *
+ * @param cause the message
+ * @param rest the amount still incoming
+ * @param to the account after the event
+ */
+@Message(value = 0x01A7, format = Crossings.FORMAT)
+public record BranchPaid(PayBranch cause, Share rest, Posting to)
+        implements WalletEvent, PostingEvent {
+    @Override
+    public void evolve(Wallets state, Moment moment) {
+        int coordinator = ChannelAddress.partition(cause.arrival().from());
+        state.channels().receive(cause.arrival());
+        state.post(to, moment.sequence());
+        state.crossings().book(coordinator, cause.tenant(), rest.currency(), -cause.paid());
+        if (rest.amount() == 0) {
+            TccGroups.of(state).forget(cause.id());
+        } else {
+            TccGroups.of(state).keep(new Branch(cause.id(), List.of(rest), false));
+        }
+    }
+
+    /** Returns an empty acknowledgement to the sending partition. */
+    @Override
+    public Answer answer(Wallets state, Moment moment) {
+        return Answer.done(out -> {});
+    }
+
+    @Override
+    public PayBranch cause(Wallets state) {
+        return cause;
+    }
+
+    @Override
+    public List<Posting> postings() {
+        return List.of(to);
+    }
+}

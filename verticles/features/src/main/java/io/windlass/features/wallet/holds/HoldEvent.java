@@ -1,0 +1,276 @@
+package io.windlass.features.wallet.holds;
+
+import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Denial;
+import io.windlass.features.wallet.ledger.Posting;
+import io.windlass.features.wallet.ledger.PostingEvent;
+import io.windlass.features.wallet.ledger.Refusal;
+import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.ledger.WalletEvent;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
+import io.windlass.kernel.rule.DecidedId;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** An event of a hold. */
+public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, PostingEvent
+        permits HoldEvent.HoldPlaced,
+                HoldEvent.HoldRefused,
+                HoldEvent.HoldCaptured,
+                HoldEvent.CaptureRefused,
+                HoldEvent.HoldVoided,
+                HoldEvent.HoldExpired,
+                HoldTried,
+                HoldAnswered {
+    /** The URL path segment of holds. */
+    String HOLDS = "holds";
+
+    /** The command that placed the hold, if this event is its start or outcome. */
+    default Optional<PlaceHold> placing() {
+        return Optional.empty();
+    }
+
+    /** Renders the hold as of this event. */
+    Document document(Wallets state, Moment moment);
+
+    /**
+     * A hold was placed.
+     *
+     * @param from the payer's account
+     * @param to the receiver's account, if it is known
+     */
+    @Message(value = 0x0190, format = Crossings.FORMAT)
+    record HoldPlaced(PlaceHold cause, Posting from, Optional<Posting> to) implements HoldEvent {
+        @Override
+        public Optional<PlaceHold> placing() {
+            return Optional.of(cause);
+        }
+
+        @Override
+        public void evolve(Wallets state, Moment moment) {
+            postings().forEach(posting -> state.post(posting, moment.sequence()));
+            Holds.of(state).put(hold(moment), Hold.Status.HELD, moment);
+            state.decide(cause.order().decided(moment));
+        }
+
+        private Hold hold(Moment moment) {
+            return Hold.of(cause.order(), cause.seconds(), moment);
+        }
+
+        @Override
+        public Answer answer(Wallets state, Moment moment) {
+            return Answer.created(document(state, moment));
+        }
+
+        @Override
+        public Document document(Wallets state, Moment moment) {
+            return HoldDocument.of(hold(moment), Hold.Status.HELD, state, moment);
+        }
+
+        @Override
+        public List<Posting> postings() {
+            return Stream.concat(Stream.of(from), to.stream()).toList();
+        }
+    }
+
+    /**
+     * A hold was refused; the event touches no account.
+     *
+     * @param denial the reason for the refusal
+     */
+    @Message(value = 0x0191, format = Crossings.FORMAT)
+    record HoldRefused(PlaceHold cause, Denial denial) implements HoldEvent {
+        @Override
+        public Optional<PlaceHold> placing() {
+            return Optional.of(cause);
+        }
+
+        @Override
+        public void evolve(Wallets state, Moment moment) {
+            state.decide(cause.order().decided(moment));
+        }
+
+        @Override
+        public Answer answer(Wallets state, Moment moment) {
+            return Refusal.of(HOLDS, cause.order(), denial, state, moment);
+        }
+
+        @Override
+        public Document document(Wallets state, Moment moment) {
+            Hold hold = Hold.of(cause.order(), cause.seconds(), moment);
+            return HoldDocument.refused(hold, denial.why(), state, moment);
+        }
+
+        @Override
+        public List<Posting> postings() {
+            return List.of();
+        }
+    }
+
+    /**
+     * All or part of a hold was captured.
+     *
+     * @param hold the hold after the capture
+     * @param amount the captured amount, minor units
+     * @param released the amount released by a final capture
+     * @param from the payer's account
+     * @param to the receiver's account; empty if it is in another partition
+     */
+    @Message(value = 0x0192, format = Crossings.FORMAT)
+    record HoldCaptured(
+            HoldCommand.CaptureHold cause,
+            Hold hold,
+            long amount,
+            long released,
+            Posting from,
+            Optional<Posting> to)
+            implements HoldEvent {
+        @Override
+        public void evolve(Wallets state, Moment moment) {
+            postings().forEach(posting -> state.post(posting, moment.sequence()));
+            Holds.of(state).put(hold, Hold.Status.CAPTURED, moment);
+            Holds.of(state).tell(hold, amount, released, moment);
+            decide(state, cause, moment);
+        }
+
+        @Override
+        public Answer answer(Wallets state, Moment moment) {
+            Currency money = state.currency(hold.terms().currency());
+            boolean isFromStripe = state.stripes().has(hold.id().account());
+            Optional<Posting> shown =
+                    to.filter(account -> !state.stripes().has(state.nameOf(account.handle())));
+            return Answer.done(
+                    out -> {
+                        out.text("status", "SUCCEEDED");
+                        out.text("transaction_id", cause.id().words());
+                        WalletDocuments.moment(out, moment);
+                        if (!isFromStripe) {
+                            out.text("from_balance", money.format(from.posted()));
+                        }
+                        shown.ifPresent(
+                                account ->
+                                        out.textForReaders(
+                                                "to_balance", money.format(account.posted())));
+                        out.text("hold_id", hold.terms().holdId().words());
+                        out.text("amount", money.format(amount));
+                        out.text("remaining", money.format(hold.remaining()));
+                    });
+        }
+
+        @Override
+        public Document document(Wallets state, Moment moment) {
+            Hold.Status status = hold.remaining() > 0 ? Hold.Status.HELD : Hold.Status.CAPTURED;
+            return HoldDocument.of(hold, status, state, moment);
+        }
+
+        @Override
+        public List<Posting> postings() {
+            return Stream.concat(Stream.of(from), to.stream()).toList();
+        }
+    }
+
+    /**
+     * A capture was refused; the event touches no account.
+     *
+     * @param hold the unchanged hold
+     * @param denial the reason for the refusal
+     */
+    @Message(value = 0x0193, format = Crossings.FORMAT)
+    record CaptureRefused(HoldCommand.CaptureHold cause, Hold hold, Denial denial)
+            implements HoldEvent {
+        @Override
+        public void evolve(Wallets state, Moment moment) {
+            decide(state, cause, moment);
+        }
+
+        @Override
+        public Answer answer(Wallets state, Moment moment) {
+            Currency money = state.currency(hold.terms().currency());
+            return cause.refusal(denial, money.format(hold.remaining()), moment);
+        }
+
+        /** Returns an empty document, because a refused capture does not change the hold. */
+        @Override
+        public Document document(Wallets state, Moment moment) {
+            return out -> {};
+        }
+
+        @Override
+        public List<Posting> postings() {
+            return List.of();
+        }
+    }
+
+    /**
+     * A client released the remainder of a hold.
+     *
+     * @param release the hold and its accounts
+     */
+    @Message(value = 0x0194, format = Crossings.FORMAT)
+    record HoldVoided(HoldCommand.VoidHold cause, Release release) implements HoldEvent {
+        @Override
+        public void evolve(Wallets state, Moment moment) {
+            release.evolve(state, Hold.Status.VOIDED, moment);
+            decide(state, cause, moment);
+        }
+
+        @Override
+        public Answer answer(Wallets state, Moment moment) {
+            return Answer.done(document(state, moment));
+        }
+
+        @Override
+        public Document document(Wallets state, Moment moment) {
+            return HoldDocument.of(release.hold(), Hold.Status.VOIDED, state, moment);
+        }
+
+        @Override
+        public List<Posting> postings() {
+            return release.postings();
+        }
+    }
+
+    /**
+     * A hold expired.
+     *
+     * @param release the hold and its accounts
+     */
+    @Message(value = 0x0195, format = Crossings.FORMAT)
+    record HoldExpired(ExpireHold cause, Release release) implements HoldEvent {
+        @Override
+        public void evolve(Wallets state, Moment moment) {
+            release.evolve(state, Hold.Status.EXPIRED, moment);
+        }
+
+        @Override
+        public Answer answer(Wallets state, Moment moment) {
+            return Answer.done(out -> {});
+        }
+
+        @Override
+        public Document document(Wallets state, Moment moment) {
+            return HoldDocument.of(release.hold(), Hold.Status.EXPIRED, state, moment);
+        }
+
+        @Override
+        public List<Posting> postings() {
+            return release.postings();
+        }
+    }
+
+    private static void decide(Wallets state, HoldCommand command, Moment moment) {
+        state.decide(
+                new DecidedId(
+                        command.target().key().scope(),
+                        command.id().value(),
+                        moment.sequence(),
+                        0));
+    }
+}

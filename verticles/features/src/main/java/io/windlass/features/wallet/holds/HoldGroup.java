@@ -1,0 +1,170 @@
+package io.windlass.features.wallet.holds;
+
+import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.TransferEvent;
+import io.windlass.features.wallet.ledger.WalletCommand;
+import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.tcc.FailedLeg;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Differences;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.LastingCommand;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.table.Key;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Executes several legs or none, of which at least one places, captures or voids a hold. Across
+ * partitions it uses TC/C with two rounds of tries, because only the payer's partition knows the
+ * amount and the currency of a capture, and whether its hold has a receiver:
+ *
+ * <pre>
+ *   coordinator, where the first payer is       partition of a {@link GroupPart}
+ *   HoldGroupBegun  tries its own payers  --TryPart--&gt;  PartTried  the other payers
+ *   PartHeard                             --TryPart--&gt;  PartTried  receivers outside their
+ *                                                                  payer's partition
+ *   PartHeard       has decided           --EndPart--&gt;  PartEnded  confirmed or cancelled
+ *   HoldGroupEnded
+ * </pre>
+ *
+ * <p>The coordinator sends to itself as to any other partition. A try claims its holds, so that
+ * neither another request nor their expiry can make the confirm fail.
+ *
+ * @param id the client-chosen id, scoped to the first payer
+ * @param tenant the owning tenant
+ * @param legs in their order
+ * @param isAwaited whether the client waits for the final outcome
+ */
+@Message(value = 0x011D, format = 2)
+public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean isAwaited)
+        implements WalletCommand, LastingCommand<Wallets> {
+    private static final int LEG_BYTES = 1_024;
+
+    /** The first leg as requested, under the id of the group. */
+    Transfer first() {
+        return legs.get(0).transfer(id, tenant);
+    }
+
+    /** The partition of the first payer. */
+    public int coordinator() {
+        return legs.get(0).from().partition();
+    }
+
+    /** The legs whose payer is in {@code partition}. */
+    List<HoldLeg> paidIn(int partition) {
+        return legs.stream().filter(leg -> leg.from().partition() == partition).toList();
+    }
+
+    /** The partitions of the payers, without the coordinator's, in order. */
+    List<Integer> otherPayers() {
+        return legs.stream()
+                .map(leg -> leg.from().partition())
+                .filter(partition -> partition != coordinator())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    @Override
+    public int bytes() {
+        return LEG_BYTES * legs.size();
+    }
+
+    @Override
+    public Outcome<Wallets> decide(Wallets state, Moment moment) {
+        for (HoldLeg leg : legs) {
+            if (leg.terms().holdId().isInFuture(moment.timeNanos())) {
+                return Transfer.inFuture();
+            }
+            Optional<Outcome<Wallets>> early =
+                    leg.amount() == 0
+                            ? Optional.empty()
+                            : leg.transfer(id, tenant).decideShape(state, moment);
+            if (early.isPresent()) {
+                return early.get();
+            }
+        }
+        if (id.isInFuture(moment.timeNanos())) {
+            return Transfer.inFuture();
+        }
+        Optional<Outcome<Wallets>> misrouted =
+                legs.get(0).op() == HoldLeg.Op.TRANSFER
+                        ? state.stripes().misrouted(first(), moment)
+                        : Optional.empty();
+        return misrouted.or(() -> first().recall(state)).orElseGet(() -> decideNew(state, moment));
+    }
+
+    private Outcome<Wallets> decideNew(Wallets state, Moment moment) {
+        LegRun run = LegRun.trying(state, tenant, id, moment);
+        Optional<FailedLeg> failure = run.pay(paidIn(coordinator()));
+        if (failure.isPresent()) {
+            return Outcome.logged(new HoldGroupEvent.HoldGroupRefused(this, failure.get()));
+        }
+        if (otherPayers().isEmpty() && run.owed().isEmpty()) {
+            return Outcome.logged(new HoldGroupEvent.HoldGroupMoved(this, run.applied()));
+        }
+        return backlog(state)
+                .orElseGet(
+                        () ->
+                                Outcome.logged(
+                                        new HoldGroupEvent.HoldGroupBegun(
+                                                this, run.first(), run.reserved())));
+    }
+
+    /** Refuses the group for now if the channel to one of its partitions is full. */
+    Optional<Outcome<Wallets>> backlog(Wallets state) {
+        return legs.stream()
+                .flatMap(leg -> Stream.of(leg.from(), leg.to()))
+                .flatMap(side -> Crossings.refusal(state.channels(), side.partition()).stream())
+                .findFirst()
+                .map(Outcome::answered);
+    }
+
+    @Override
+    public long touch(Wallets state) {
+        long touched = first().touch(state);
+        for (HoldLeg leg : paidIn(coordinator())) {
+            touched += leg.touch(state, tenant);
+        }
+        return touched;
+    }
+
+    @Override
+    public Optional<Answer> mismatch(Wallets state, Event<Wallets> first, Moment moment) {
+        Differences differs = new Differences();
+        if (first instanceof HoldGroupEvent event) {
+            differs.compare("legs", normalized(), event.group().normalized());
+        } else {
+            boolean isGroup = first instanceof TransferEvent event && event.isGroup();
+            differs.add(isGroup ? "legs" : Transfer.OPERATION);
+        }
+        return WalletDocuments.mismatch(instance(), differs, moment);
+    }
+
+    private List<HoldLeg> normalized() {
+        return legs.stream().map(HoldLeg::normalized).toList();
+    }
+
+    /** The fields that identify this request in a problem response. */
+    Document instance() {
+        return first().instance("transfers/group");
+    }
+
+    @Override
+    public Key outcomeKey() {
+        return Key.of(first().from().name(), id.value());
+    }
+
+    @Override
+    public boolean isOpen(Wallets committed) {
+        return committed.begun(first().from().name(), id.value()) != 0;
+    }
+}

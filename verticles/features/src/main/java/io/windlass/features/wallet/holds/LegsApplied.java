@@ -1,0 +1,84 @@
+package io.windlass.features.wallet.holds;
+
+import io.windlass.features.wallet.ledger.Posting;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.tcc.Leg;
+import io.windlass.features.wallet.tcc.Share;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.rule.DecidedId;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The effect of the legs of a {@link HoldGroup} on one partition.
+ *
+ * @param postings the accounts after the event
+ * @param shares the money that has moved, in the order of the legs
+ * @param holds the holds that were placed, captured or voided
+ */
+public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldChange> holds) {
+    /**
+     * The effect of all legs on one hold.
+     *
+     * @param hold the hold after them
+     * @param status its state after them
+     * @param isNew whether one of them has placed it
+     * @param paid the captured amount, minor units
+     * @param released the released amount
+     */
+    public record HoldChange(
+            Hold hold, Hold.Status status, boolean isNew, long paid, long released) {
+        static HoldChange none(Hold hold, boolean isNew) {
+            return new HoldChange(hold, Hold.Status.HELD, isNew, 0, 0);
+        }
+
+        /** Returns a copy after a further leg, which ends the hold as {@code end} if at all. */
+        HoldChange less(long morePaid, long moreReleased, Hold.Status end) {
+            Hold after = hold.less(morePaid, moreReleased);
+            return new HoldChange(
+                    after,
+                    after.remaining() > 0 ? Hold.Status.HELD : end,
+                    isNew,
+                    paid + morePaid,
+                    released + moreReleased);
+        }
+    }
+
+    /** The effect that {@code event} has had; empty if it is no event of such legs. */
+    public static Optional<LegsApplied> of(Event<Wallets> event) {
+        if (event instanceof HoldGroupEvent.HoldGroupMoved moved) {
+            return Optional.of(moved.applied());
+        }
+        return event instanceof PartEnded ended ? Optional.of(ended.applied()) : Optional.empty();
+    }
+
+    void evolve(Wallets state, int tenant, Moment moment) {
+        postings.forEach(posting -> state.post(posting, moment.sequence()));
+        for (Share share : shares) {
+            if (share.other() != Leg.HERE) {
+                state.crossings().book(share.other(), tenant, share.currency(), -share.amount());
+            }
+        }
+        for (HoldChange change : holds) {
+            Hold hold = change.hold;
+            if (change.isNew) {
+                state.decide(
+                        new DecidedId(hold.id().account(), hold.id().hold(), moment.sequence(), 0));
+            }
+            Holds.of(state).put(hold, change.status, moment);
+            if (change.paid + change.released > 0) {
+                Holds.of(state).tell(hold, change.paid, change.released, moment);
+            }
+        }
+    }
+
+    /** Renders the hold {@code id} as of this event; empty if the legs have not changed it. */
+    public Optional<Document> document(Hold.Id id, Wallets state, Moment moment) {
+        return holds.stream()
+                .filter(change -> change.hold.id().equals(id))
+                .findFirst()
+                .map(change -> HoldDocument.of(change.hold, change.status, state, moment));
+    }
+}

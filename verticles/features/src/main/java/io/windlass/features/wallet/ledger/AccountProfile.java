@@ -1,0 +1,33 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.table.RowType;
+
+/**
+ * The constant fields of an account.
+ *
+ * @param handle slot (12 bits) and number in the partition (52 bits), never reused
+ * @param name hash of tenant and id
+ * @param tenant the owning tenant
+ * @param currency number of its currency
+ * @param kind customer, external or system
+ * @param openedAtNanos when it was opened
+ * @param idReference its id in the byte store
+ * @param metadataReference its metadata in the byte store, 0 for none
+ * @param bodyHash hash of the opening command without the id
+ */
+public record AccountProfile(
+        long handle,
+        Id128 name,
+        int tenant,
+        int currency,
+        AccountKind kind,
+        long openedAtNanos,
+        long idReference,
+        long metadataReference,
+        long bodyHash) {
+
+    static long handle(int slot, long number) {
+        return (long) slot << RowType.NUMBER_BITS | number;
+    }
+}

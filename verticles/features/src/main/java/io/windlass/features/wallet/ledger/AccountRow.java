@@ -1,0 +1,144 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.table.NumberedRowType;
+import io.windlass.kernel.table.RowChange;
+import io.windlass.kernel.table.RowType;
+
+/**
+ * The fields of an account that transfers read and change; {@link AccountDetail} has the others. It
+ * is copied for every decision and again for every commit, so it is kept as small as possible.
+ *
+ * <pre>
+ *   0 handle           1-2 name hash      3 tenant 32 | currency 16 | kind 8 | state 8
+ *   4 overdraft limit  5 posted           6 held             7 incoming
+ *   8 version          9 last sequence
+ * </pre>
+ *
+ * @param handle see {@link AccountProfile}
+ * @param name hash of tenant and id
+ * @param tenant the owning tenant
+ * @param currency number of its currency
+ * @param kind customer, external or system
+ * @param standing the state and balances
+ * @param lastSequence the sequence of its latest event
+ */
+public record AccountRow(
+        long handle,
+        Id128 name,
+        int tenant,
+        int currency,
+        AccountKind kind,
+        Balances standing,
+        long lastSequence) {
+    public static final RowType<AccountRow> ROWS = new Layout();
+    static final int HANDLE = 0;
+    static final int NAME = 1;
+    static final int PACKED = 3;
+    static final int OVERDRAFT_LIMIT = 4;
+    static final int POSTED = 5;
+    static final int HELD = 6;
+    static final int INCOMING = 7;
+    static final int VERSION = 8;
+    static final int LAST_SEQUENCE = 9;
+    private static final int WORDS = 10;
+
+    static int tenant(long packed) {
+        return (int) (packed >>> 32);
+    }
+
+    static int currency(long packed) {
+        return (int) (packed >>> 16) & 0xFFFF;
+    }
+
+    static int kindCode(long packed) {
+        return (int) (packed >>> 8) & 0xFF;
+    }
+
+    static int stateCode(long packed) {
+        return (int) packed & 0xFF;
+    }
+
+    /** Sets the posted balance; the in-place equivalent of {@link Balances#nextPosted}. */
+    static RowChange posting(long posted, long sequence) {
+        return (words, at) -> {
+            words[at + POSTED] = posted;
+            words[at + VERSION]++;
+            words[at + LAST_SEQUENCE] = sequence;
+        };
+    }
+
+    /** Like {@link #posting}, but also sets the held amount. */
+    static RowChange moving(long posted, long held, long sequence) {
+        return (words, at) -> {
+            words[at + POSTED] = posted;
+            words[at + HELD] = held;
+            words[at + VERSION]++;
+            words[at + LAST_SEQUENCE] = sequence;
+        };
+    }
+
+    /** Like {@link #posting}, but also sets the held and incoming amounts. */
+    static RowChange moving(Posting account, long sequence) {
+        return (words, at) -> {
+            words[at + POSTED] = account.posted();
+            words[at + HELD] = account.held();
+            words[at + INCOMING] = account.incoming();
+            words[at + VERSION]++;
+            words[at + LAST_SEQUENCE] = sequence;
+        };
+    }
+
+    private static final class Layout implements NumberedRowType<AccountRow> {
+        @Override
+        public String name() {
+            return "accounts";
+        }
+
+        /** The row size in words. Rows are indexed by the number in the handle. */
+        @Override
+        public int words() {
+            return WORDS;
+        }
+
+        @Override
+        public void write(AccountRow row, long[] words, int at) {
+            Balances standing = row.standing;
+            words[at + HANDLE] = row.handle;
+            words[at + NAME] = row.name.high();
+            words[at + NAME + 1] = row.name.low();
+            words[at + PACKED] =
+                    Integer.toUnsignedLong(row.tenant) << 32
+                            | (long) row.currency << 16
+                            | row.kind.code() << 8
+                            | standing.state().code();
+            words[at + OVERDRAFT_LIMIT] = standing.overdraftLimit();
+            words[at + POSTED] = standing.posted();
+            words[at + HELD] = standing.held();
+            words[at + INCOMING] = standing.incoming();
+            words[at + VERSION] = standing.version();
+            words[at + LAST_SEQUENCE] = row.lastSequence;
+        }
+
+        @Override
+        public AccountRow read(long[] words, int at) {
+            long packed = words[at + PACKED];
+            Balances standing =
+                    new Balances(
+                            AccountState.CODES.get(stateCode(packed)),
+                            words[at + OVERDRAFT_LIMIT],
+                            words[at + POSTED],
+                            words[at + HELD],
+                            words[at + INCOMING],
+                            words[at + VERSION]);
+            return new AccountRow(
+                    words[at + HANDLE],
+                    new Id128(words[at + NAME], words[at + NAME + 1]),
+                    tenant(packed),
+                    currency(packed),
+                    AccountKind.CODES.get(kindCode(packed)),
+                    standing,
+                    words[at + LAST_SEQUENCE]);
+        }
+    }
+}

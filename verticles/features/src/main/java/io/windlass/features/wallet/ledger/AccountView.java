@@ -1,0 +1,82 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.table.RowCursor;
+
+/**
+ * The values of an account that a transfer reads, taken from the words of its row; see {@link
+ * AccountRow} for the words and {@link Balances} for the ranges.
+ *
+ * @param row of the account
+ */
+public record AccountView(RowCursor row) {
+    /** Creates a view that is not positioned on a row yet. */
+    static AccountView unset() {
+        return new AccountView(new RowCursor(AccountRow.ROWS));
+    }
+
+    public long handle() {
+        return row.word(AccountRow.HANDLE);
+    }
+
+    public Id128 name() {
+        return new Id128(row.word(AccountRow.NAME), row.word(AccountRow.NAME + 1));
+    }
+
+    public boolean isNamed(Id128 name) {
+        return row.word(AccountRow.NAME) == name.high()
+                && row.word(AccountRow.NAME + 1) == name.low();
+    }
+
+    public int tenant() {
+        return AccountRow.tenant(row.word(AccountRow.PACKED));
+    }
+
+    public int currency() {
+        return AccountRow.currency(row.word(AccountRow.PACKED));
+    }
+
+    boolean isCustomer() {
+        return AccountRow.kindCode(row.word(AccountRow.PACKED)) == AccountKind.CUSTOMER.code();
+    }
+
+    public AccountState state() {
+        return AccountState.CODES.get(AccountRow.stateCode(row.word(AccountRow.PACKED)));
+    }
+
+    public long posted() {
+        return row.word(AccountRow.POSTED);
+    }
+
+    public long available() {
+        return Balances.available(posted(), held(), overdraftLimit());
+    }
+
+    boolean underflowsBy(long amount) {
+        return Balances.underflows(posted(), held(), amount);
+    }
+
+    boolean overflowsBy(long amount) {
+        return Balances.overflows(posted(), overdraftLimit(), incoming(), amount);
+    }
+
+    long lastSequence() {
+        return row.word(AccountRow.LAST_SEQUENCE);
+    }
+
+    long version() {
+        return row.word(AccountRow.VERSION);
+    }
+
+    private long overdraftLimit() {
+        return row.word(AccountRow.OVERDRAFT_LIMIT);
+    }
+
+    public long held() {
+        return row.word(AccountRow.HELD);
+    }
+
+    public long incoming() {
+        return row.word(AccountRow.INCOMING);
+    }
+}

@@ -1,0 +1,81 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.field.Read;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The currencies and the striped accounts as edges see them; immutable.
+ *
+ * @param number see {@link #number(long, long)}
+ * @param byCode every currency by its code
+ * @param striped the names of the striped accounts
+ */
+public record Catalog(long number, Map<String, Currency> byCode, Set<Id128> striped)
+        implements SharedTable {
+    public Catalog {
+        byCode = Map.copyOf(byCode);
+        striped = Set.copyOf(striped);
+    }
+
+    /**
+     * The version of a catalog. Currencies count first: edges read the lowest version of all
+     * partitions and must not know a currency that one of them lacks.
+     */
+    public static long number(long currencyChanges, long stripes) {
+        return currencyChanges << Integer.SIZE | stripes;
+    }
+
+    /** The number of changes of the currencies in a version. */
+    public static long currencyChanges(long number) {
+        return number >>> Integer.SIZE;
+    }
+
+    public static Catalog of(Request request) {
+        return request.shared(Catalog.class);
+    }
+
+    public Optional<Currency> find(String code) {
+        return Optional.ofNullable(byCode.get(code));
+    }
+
+    public boolean isStriped(Id128 name) {
+        return striped.contains(name);
+    }
+
+    /** Whether an account of the request's tenant is striped. */
+    public static boolean isStriped(Request request, String accountId) {
+        Catalog catalog = of(request);
+        return !catalog.striped.isEmpty()
+                && catalog.isStriped(Wallets.name(request.tenant(), accountId));
+    }
+
+    /** The route of a transfer: one with a striped side stays in one partition. */
+    public Route route(Transfer transfer) {
+        boolean isToStripe = isStriped(transfer.to().name());
+        if (isStriped(transfer.from().name())) {
+            return Route.of(transfer.tenant(), Stripes.anchor(transfer, isToStripe));
+        }
+        return isToStripe
+                ? Route.of(transfer.tenant(), transfer.from().text())
+                : Route.of(transfer.tenant(), transfer.from().text(), transfer.to().text());
+    }
+
+    /** The currency that a request names. */
+    public static Optional<Currency> currency(Request request) {
+        return of(request).find(request.get(WalletFields.CURRENCY));
+    }
+
+    /** The answer to a request whose currency is unknown. */
+    public static <T> Read<T> unknownCurrency(Request request) {
+        return Read.bad(
+                Amounts.UNKNOWN_CURRENCY,
+                WalletFields.CURRENCY.name(),
+                request.get(WalletFields.CURRENCY) + " is not a known currency");
+    }
+}

@@ -1,0 +1,67 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.rule.CommandId;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The reversed part of a transfer.
+ *
+ * @param id of the original transfer
+ * @param amount the total reversed, minor units
+ * @param newest the latest reversals, oldest first
+ */
+public record Reversal(Id id, long amount, List<Part> newest) {
+    /** Rows in the partition that pays the reversals, which caps them at the original amount. */
+    public static final RecordTable<Id, Reversal> GIVEN =
+            RecordTable.of("reversals-given", Id.class, Reversal.class);
+
+    /** Rows in the partition that receives the reversals, if it is another one. */
+    public static final RecordTable<Id, Reversal> TAKEN =
+            RecordTable.of("reversals-taken", Id.class, Reversal.class);
+
+    private static final int PARTS_MAX = 16;
+
+    /**
+     * Identifies a transfer.
+     *
+     * @param account the name hash of its source account
+     * @param transfer its id
+     */
+    record Id(Id128 account, Id128 transfer) {
+        /** The id of the transfer that {@code reversal} reverses. */
+        static Id of(Transfer reversal, Note.Original original) {
+            return new Id(reversal.to().name(), original.id().value());
+        }
+    }
+
+    /**
+     * One reversal.
+     *
+     * @param id its id, scoped to the receiver of the original transfer
+     * @param amount minor units
+     */
+    record Part(CommandId id, long amount) {}
+
+    static Reversal none(Id id) {
+        return new Reversal(id, 0, List.of());
+    }
+
+    Reversal plus(Transfer reversal) {
+        List<Part> parts = new ArrayList<>(newest);
+        parts.add(new Part(reversal.id(), reversal.amount()));
+        int first = Math.max(0, parts.size() - PARTS_MAX);
+        return new Reversal(
+                id, amount + reversal.amount(), List.copyOf(parts.subList(first, parts.size())));
+    }
+
+    /** Returns a copy without {@code reversal}, which the other partition has refused. */
+    Reversal minus(Transfer reversal) {
+        return new Reversal(
+                id,
+                amount - reversal.amount(),
+                newest.stream().filter(part -> !part.id.equals(reversal.id())).toList());
+    }
+}

@@ -1,0 +1,152 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.NamedRow;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.Rows;
+import io.windlass.kernel.table.TableSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The stripes of one partition. A striped account is an ordinary account in every partition, and
+ * its balance is their sum.
+ *
+ * <pre>
+ *   home partition                                     each other partition
+ *   opened, frozen, unfrozen   ----SyncStripe--&gt;       the same
+ *   closing: frozen            ----SyncStripe--&gt;       frozen
+ *                              &lt;---ReportStripe--
+ *   closed, or open again      ----SyncStripe--&gt;       the same
+ * </pre>
+ */
+public final class Stripes {
+    /** Further accounts are opened in one partition: every edge holds the list of striped ones. */
+    public static final int COUNT_MAX = 1_024;
+
+    /** Set in the handle that clients get for a striped account, beside the home stripe's bits. */
+    public static final long HANDLE_BIT = 1L << (RowType.NUMBER_BITS - 1);
+
+    private static final RowType<NamedRow> HANDLES = NamedRow.rows("stripe-handles");
+    public static final List<RowType<?>> TABLES = List.of(Stripe.ROWS, Closing.ROWS, HANDLES);
+
+    private final Records<Id128, Stripe> stripes;
+    private final Records<Id128, Closing> closings;
+    private final Rows<NamedRow> handles;
+
+    Stripes(TableSource source) {
+        this.stripes = Stripe.ROWS.in(source);
+        this.closings = Closing.ROWS.in(source);
+        this.handles = source.rows(HANDLES);
+    }
+
+    /** The id whose partition runs a transfer from a striped account. */
+    static String anchor(Transfer transfer, boolean isToStripe) {
+        return isToStripe ? transfer.id().words() : transfer.to().text();
+    }
+
+    public long count() {
+        return stripes.count();
+    }
+
+    public boolean has(Id128 name) {
+        return stripes.count() > 0 && stripes.contains(name);
+    }
+
+    public Optional<Stripe> find(Id128 name) {
+        return stripes.count() == 0 ? Optional.empty() : stripes.find(name);
+    }
+
+    /** Whether an account is a stripe, and its home stripe is in another partition. */
+    public boolean isAway(Id128 name, Moment now) {
+        return find(name).filter(stripe -> stripe.home() != now.partition()).isPresent();
+    }
+
+    /** The names of all striped accounts. Committed rows only. */
+    Set<Id128> names() {
+        Set<Id128> names = new HashSet<>();
+        for (int row = 0; row < stripes.count(); row++) {
+            names.add(stripes.at(row).name());
+        }
+        return names;
+    }
+
+    /** Translates a client's handle to that of the account here; 0 if the stripe is missing. */
+    public long local(long handle) {
+        return (handle & HANDLE_BIT) == 0
+                ? handle
+                : handles.word(Key.of(new Id128(0, handle ^ HANDLE_BIT)), NamedRow.HANDLE, 0);
+    }
+
+    /**
+     * Refuses a transfer from a stripe that belongs to another partition, where a retry of its id
+     * would execute it a second time. An edge that does not know the stripe yet sends such
+     * transfers.
+     */
+    public Optional<Outcome<Wallets>> misrouted(Transfer transfer, Moment moment) {
+        Optional<Stripe> source = find(transfer.from().name());
+        if (source.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isToStripe = has(transfer.to().name());
+        boolean followsOriginal = isToStripe && transfer.note().original().isPresent();
+        int partition = source.get().partitionOf(transfer.tenant(), anchor(transfer, isToStripe));
+        return followsOriginal || partition == moment.partition()
+                ? Optional.empty()
+                : Optional.of(Outcome.answered(SharedTable.STALE));
+    }
+
+    /** A question for accounts in one partition; an edge that asks it of a stripe is behind. */
+    public static Verb.Inquiry<Wallets> unlessStriped(
+            int tenant, String accountId, Question<Wallets> question) {
+        return new Verb.Inquiry<>(
+                Route.of(tenant, accountId),
+                new Unstriped(Wallets.name(tenant, accountId), question));
+    }
+
+    private record Unstriped(Id128 name, Question<Wallets> question) implements Question<Wallets> {
+        @Override
+        public void need(Wallets committed) {
+            question.need(committed);
+        }
+
+        @Override
+        public Finding<Wallets> ask(Wallets committed, Moment now) {
+            return committed.stripes().has(name)
+                    ? new Finding.Found<>(SharedTable.STALE)
+                    : question.ask(committed, now);
+        }
+    }
+
+    /** Adds or updates the stripe that has {@code handle} here. */
+    public void keep(Stripe stripe, long handle) {
+        if (!has(stripe.name())) {
+            handles.add(new NamedRow(new Id128(0, stripe.homeHandle()), handle));
+        }
+        stripes.put(stripe);
+    }
+
+    public Optional<Closing> closing(Id128 name) {
+        return closings.find(name);
+    }
+
+    /** Keeps a closing until all stripes have reported. */
+    public void keep(Closing closing) {
+        if (closing.waiting() == 0) {
+            closings.remove(closing.name());
+        } else {
+            closings.put(closing);
+        }
+    }
+}

@@ -1,0 +1,356 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.ledger.TransferRefused.Party;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.DecidedId;
+import io.windlass.kernel.rule.Differences;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.IdempotentCommand;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.math.BigDecimal;
+import java.util.Optional;
+
+/**
+ * Moves money between two accounts, once for each id of the source account.
+ *
+ * <pre>
+ *   flags u8 (1 = id text, 2 = note) | id 16 | [id text]
+ *   body: tenant u32 | currency u16 | amount u64 | from text | to text | [note]
+ * </pre>
+ *
+ * @param id the client-chosen id
+ * @param tenant the owning tenant
+ * @param from the source account
+ * @param to the destination account
+ * @param amount minor units, at least 1; 0 for all that is left of a transfer to reverse
+ * @param currency number of the currency of the amount
+ * @param note optional details; within a partition, a transfer with a note runs as a {@link
+ *     NotedTransfer}
+ */
+@Message(value = WalletCommand.TRANSFER, format = 1)
+public record Transfer(
+        CommandId id,
+        int tenant,
+        AccountId from,
+        AccountId to,
+        long amount,
+        int currency,
+        Note note)
+        implements WalletCommand, IdempotentCommand<Wallets> {
+    public static final String SAME_ACCOUNT = "same-account";
+    public static final String ID_IN_FUTURE = "id-in-future";
+
+    /**
+     * The pseudo-field reported in {@code differs} when an id is reused for another kind of
+     * request.
+     */
+    public static final String OPERATION = "operation";
+
+    private static final int ID_TEXT = 1;
+    private static final int NOTED = 2;
+    private static final int USUAL_BYTES = 512;
+
+    /** A transfer without a note. */
+    public Transfer(
+            CommandId id, int tenant, AccountId from, AccountId to, long amount, int currency) {
+        this(id, tenant, from, to, amount, currency, Note.NONE);
+    }
+
+    /** Creates a transfer from account ids, which it hashes. */
+    public static Transfer of(
+            CommandId id, int tenant, String from, String to, long amount, int currency) {
+        return new Transfer(
+                id, tenant, AccountId.of(tenant, from), AccountId.of(tenant, to), amount, currency);
+    }
+
+    @Override
+    public int type() {
+        return TRANSFER;
+    }
+
+    /** Returns a copy with {@code newAmount}. */
+    Transfer with(long newAmount) {
+        return new Transfer(id, tenant, from, to, newAmount, currency, note);
+    }
+
+    /** Returns a copy with {@code newNote}. */
+    public Transfer with(Note newNote) {
+        return new Transfer(id, tenant, from, to, amount, currency, newNote);
+    }
+
+    @Override
+    public int bytes() {
+        return note.isEmpty() ? USUAL_BYTES : Metadata.COMMAND_BYTES;
+    }
+
+    @Override
+    public void write(Sink sink) {
+        write(id, note.isEmpty() ? 0 : NOTED, sink);
+        sink.u32(tenant).u16(currency).u64(amount).text(from.text()).text(to.text());
+        if (!note.isEmpty()) {
+            note.write(sink);
+        }
+    }
+
+    /** Writes the flags, then the id. */
+    static void write(CommandId id, int flags, Sink sink) {
+        sink.u8(flags | (id.isUuid() ? 0 : ID_TEXT)).u128(id.value());
+        id.writeText(sink);
+    }
+
+    @Override
+    public Outcome<Wallets> decide(Wallets state, Moment moment) {
+        return decideRouted(state, moment).orElseGet(() -> decideNew(state));
+    }
+
+    /** Like {@link #decideEarly}, for a transfer whose partition an edge has chosen. */
+    public Optional<Outcome<Wallets>> decideRouted(Wallets state, Moment moment) {
+        return state.stripes().misrouted(this, moment).or(() -> decideEarly(state, moment));
+    }
+
+    /** Returns the outcome of a malformed or repeated transfer; otherwise empty. */
+    public Optional<Outcome<Wallets>> decideEarly(Wallets state, Moment moment) {
+        return decideShape(state, moment).or(() -> recall(state));
+    }
+
+    /** Returns the error for a malformed transfer; otherwise empty. */
+    public Optional<Outcome<Wallets>> decideShape(Wallets state, Moment moment) {
+        if (from.equals(to)) {
+            return Optional.of(sameAccount());
+        }
+        if (!state.hasCurrency(currency)) {
+            return Optional.of(
+                    WalletCommand.malformed(
+                            Amounts.UNKNOWN_CURRENCY,
+                            "currency",
+                            "this partition does not know the currency yet"));
+        }
+        return id.isInFuture(moment.timeNanos()) ? Optional.of(inFuture()) : Optional.empty();
+    }
+
+    /** Recalls the original outcome or pending state of this id; empty if it is unused. */
+    public Optional<Outcome<Wallets>> recall(Wallets state) {
+        long begun = state.begun(from.name(), id.value());
+        return begun != 0
+                ? Optional.of(new Outcome.Recalled<>(begun))
+                : state.decided(from.name(), id.value())
+                        .map(decided -> new Outcome.Recalled<>(decided.sequence()));
+    }
+
+    public static Outcome<Wallets> sameAccount() {
+        return WalletCommand.malformed(
+                SAME_ACCOUNT, "to_account", "from_account and to_account are the same");
+    }
+
+    public static Outcome<Wallets> inFuture() {
+        return WalletCommand.malformed(
+                ID_IN_FUTURE, "transaction_id", "the id's time is more than a day ahead");
+    }
+
+    /** The row that maps this transfer's id to its outcome at {@code moment}. */
+    public DecidedId decided(Moment moment) {
+        return new DecidedId(from.name(), id.value(), moment.sequence(), bodyHash());
+    }
+
+    @Override
+    public long touch(Wallets state) {
+        return state.touchName(from.name())
+                ^ state.touchName(to.name())
+                ^ state.needId(from.name(), id.value());
+    }
+
+    @Override
+    public long touchBehind(Wallets state) {
+        return state.touchAccount(from.name()) ^ state.touchAccount(to.name());
+    }
+
+    /** Decides a well-formed transfer whose id is new. */
+    public Outcome<Wallets> decideNew(Wallets state) {
+        AccountView source = state.debited();
+        AccountView destination = state.credited();
+        boolean hasSource = state.view(from.name(), source);
+        boolean hasDestination = state.view(to.name(), destination);
+        Optional<WalletRejection> no =
+                !hasSource
+                        ? Optional.of(WalletRejection.SOURCE_NOT_FOUND)
+                        : !hasDestination
+                                ? Optional.of(WalletRejection.DESTINATION_NOT_FOUND)
+                                : refusal(source, destination, amount, currency);
+        if (no.isEmpty()) {
+            return Outcome.logged(Transferred.between(state, source, destination, id, amount));
+        }
+        boolean tellsFunds = no.get() == WalletRejection.INSUFFICIENT_FUNDS;
+        return Outcome.logged(
+                new TransferRefused(
+                        id,
+                        tenant,
+                        currency,
+                        amount,
+                        bodyHash(),
+                        no.get(),
+                        tellsFunds ? source.available() : 0,
+                        hasSource ? Party.of(source) : Party.missing(from.text()),
+                        hasDestination ? Party.of(destination) : Party.missing(to.text())));
+    }
+
+    /**
+     * The fast path: decides a plain transfer between the two different accounts in {@link
+     * Wallets#debited} and {@link Wallets#credited}. Returns empty if the id was used or a rule
+     * refuses the transfer.
+     */
+    public static Optional<Event<Wallets>> usual(
+            Wallets state, CommandId id, long amount, int currency, Moment moment) {
+        AccountView source = state.debited();
+        AccountView destination = state.credited();
+        boolean mayBeMisrouted =
+                !source.isCustomer() && !destination.isCustomer() && state.stripes().count() > 0;
+        boolean isUsual =
+                !mayBeMisrouted
+                        && !id.isInFuture(moment.timeNanos())
+                        && !state.isUsed(source.name(), id.value())
+                        && refusal(source, destination, amount, currency).isEmpty();
+        return isUsual
+                ? Optional.of(Transferred.between(state, source, destination, id, amount))
+                : Optional.empty();
+    }
+
+    /** The refusal of an amount between two existing accounts, if there is one. */
+    public static Optional<WalletRejection> refusal(
+            AccountView source, AccountView destination, long amount, int currency) {
+        Optional<WalletRejection> first = refusalToGive(source, amount, currency);
+        Optional<WalletRejection> second = refusalToTake(destination, amount, currency);
+        boolean isSecond =
+                second.isPresent() && (first.isEmpty() || second.get().compareTo(first.get()) < 0);
+        return isSecond ? second : first;
+    }
+
+    /** Returns the reason why {@code source} cannot be debited, if any. */
+    public static Optional<WalletRejection> refusalToGive(
+            AccountView source, long amount, int currency) {
+        if (source.state().isClosed()) {
+            return Optional.of(WalletRejection.SOURCE_CLOSED);
+        }
+        if (source.state().stops(Direction.DEBIT)) {
+            return Optional.of(WalletRejection.SOURCE_FROZEN);
+        }
+        if (source.currency() != currency) {
+            return Optional.of(WalletRejection.CURRENCY_MISMATCH);
+        }
+        if (source.isCustomer() && source.available() < amount) {
+            return Optional.of(WalletRejection.INSUFFICIENT_FUNDS);
+        }
+        return source.underflowsBy(amount)
+                ? Optional.of(WalletRejection.BALANCE_OVERFLOW)
+                : Optional.empty();
+    }
+
+    /** Like {@link #refusalToGive}, for an amount that is added to the held money first. */
+    public static Optional<WalletRejection> refusalToHold(
+            AccountView source, long amount, int currency) {
+        return refusalToGive(source, amount, currency).or(() -> overflow(source.held(), amount));
+    }
+
+    /** Like {@link #refusalToTake}, for an amount that is added to the incoming money first. */
+    public static Optional<WalletRejection> refusalToExpect(
+            AccountView destination, long amount, int currency) {
+        return refusalToTake(destination, amount, currency)
+                .or(() -> overflow(destination.incoming(), amount));
+    }
+
+    /** Returns the refusal of a reservation that would make {@code reserved} exceed 2^63-1. */
+    public static Optional<WalletRejection> overflow(long reserved, long amount) {
+        return reserved > Long.MAX_VALUE - amount
+                ? Optional.of(WalletRejection.BALANCE_OVERFLOW)
+                : Optional.empty();
+    }
+
+    /** Returns the reason why {@code destination} cannot be credited, if any. */
+    public static Optional<WalletRejection> refusalToTake(
+            AccountView destination, long amount, int currency) {
+        if (destination.state().isClosed()) {
+            return Optional.of(WalletRejection.DESTINATION_CLOSED);
+        }
+        if (destination.state().stops(Direction.CREDIT)) {
+            return Optional.of(WalletRejection.DESTINATION_FROZEN);
+        }
+        if (destination.currency() != currency) {
+            return Optional.of(WalletRejection.CURRENCY_MISMATCH);
+        }
+        return destination.overflowsBy(amount)
+                ? Optional.of(WalletRejection.BALANCE_OVERFLOW)
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<Answer> mismatch(Wallets state, Event<Wallets> first, Moment moment) {
+        Differences differs = new Differences();
+        if (first instanceof TransferEvent event && !event.isGroup()) {
+            compare(state, event.transfer(state), differs);
+        } else {
+            differs.add(OPERATION);
+        }
+        return WalletDocuments.mismatch(instance(TransferEvent.TRANSFERS), differs, moment);
+    }
+
+    /** The fields that identify this request under {@code collection} in a problem response. */
+    public Document instance(String collection) {
+        return out -> WalletDocuments.instance(out, collection, id, from.text(), id);
+    }
+
+    /** Adds the fields in which it differs from another one; returns {@code differs}. */
+    public Differences compare(Wallets state, Transfer other, Differences differs) {
+        differs.compare("from_account", from, other.from).compare("to_account", to, other.to);
+        note.compare(other.note, differs);
+        boolean isSame =
+                amount == 0
+                        ? other.note.original().filter(Note.Original::isRest).isPresent()
+                        : number(state).compareTo(other.number(state)) == 0;
+        if (!isSame) {
+            differs.add("amount");
+        }
+        return differs.compare("currency", currency, other.currency);
+    }
+
+    /** The amount as a decimal, so that 10 yen and 10.00 dollars differ only in currency. */
+    private BigDecimal number(Wallets state) {
+        return BigDecimal.valueOf(amount, state.currency(currency).scale());
+    }
+
+    /** The hash of tenant, accounts, amount and currency, which fingerprints the request. */
+    public long bodyHash() {
+        long subject = amount ^ (long) tenant << 32 ^ (long) currency << 16;
+        return bodyHash(subject, from.name(), to.name());
+    }
+
+    /** Computes the same hash from two existing accounts, using the source's currency. */
+    static long bodyHash(AccountView from, AccountView to, long amount) {
+        long subject = amount ^ (long) from.tenant() << 32 ^ (long) from.currency() << 16;
+        return bodyHash(subject, from.name(), to.name());
+    }
+
+    private static long bodyHash(long subject, Id128 from, Id128 to) {
+        long hash = Hashes.mix(Hashes.mix(subject) ^ from.high());
+        hash = Hashes.mix(hash ^ from.low());
+        hash = Hashes.mix(hash ^ to.high());
+        return Hashes.mix(hash ^ to.low());
+    }
+
+    public static Transfer read(Source source) {
+        int flags = source.u8();
+        boolean hasText = (flags & ID_TEXT) != 0;
+        CommandId id = CommandId.read(source.u128(), hasText, source);
+        int tenant = source.u32();
+        int currency = source.u16();
+        long amount = source.u64();
+        Transfer plain = of(id, tenant, source.text(), source.text(), amount, currency);
+        return (flags & NOTED) == 0 ? plain : plain.with(Note.read(source));
+    }
+}

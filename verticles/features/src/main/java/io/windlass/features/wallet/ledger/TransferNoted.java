@@ -1,0 +1,61 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Money has moved, and the transfer has a note.
+ *
+ * @param cause the command
+ * @param from the source account after the event
+ * @param to the destination account after the event
+ */
+@Message(value = 0x0196, format = Crossings.FORMAT)
+public record TransferNoted(NotedTransfer cause, Posting from, Posting to)
+        implements TransferEvent, PostingEvent {
+    @Override
+    public void evolve(Wallets state, Moment moment) {
+        postings().forEach(posting -> state.post(posting, moment.sequence()));
+        state.reversals().give(cause.transfer());
+        state.decide(cause.transfer().decided(moment));
+    }
+
+    @Override
+    public Answer answer(Wallets state, Moment moment) {
+        return Settled.of(cause.transfer(), from.posted(), to.posted(), state, moment);
+    }
+
+    @Override
+    public NotedTransfer cause(Wallets state) {
+        return cause;
+    }
+
+    @Override
+    public Transfer transfer(Wallets state) {
+        return cause.transfer();
+    }
+
+    @Override
+    public boolean hasMoved() {
+        return true;
+    }
+
+    @Override
+    public Document document(Wallets state, Moment moment) {
+        return WalletDocuments.succeeded(cause.transfer(), state, moment);
+    }
+
+    @Override
+    public Phases phases(Moment moment) {
+        return Phases.local(moment, Optional.empty());
+    }
+
+    @Override
+    public List<Posting> postings() {
+        return List.of(from, to);
+    }
+}

@@ -1,0 +1,82 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.RowType;
+import java.math.BigInteger;
+
+/**
+ * This partition's clearing account with another partition: the total sent there minus the total
+ * received. It keeps each partition's books balanced after every event, although a cross-partition
+ * transfer takes several events.
+ *
+ * <p>Its balance has 128 bits, since it may sum up what no single account could hold.
+ *
+ * @param partition the other one
+ * @param tenant the owning tenant
+ * @param currency number of the currency
+ * @param high the upper half of the balance, minor units
+ * @param low the lower half
+ */
+public record Transit(int partition, int tenant, int currency, long high, long low) {
+    public static final RowType<Transit> ROWS = new Layout();
+
+    static Transit empty(int partition, int tenant, int currency) {
+        return new Transit(partition, tenant, currency, 0, 0);
+    }
+
+    Key key() {
+        return new Key(partition, subject(), 0, 0);
+    }
+
+    private long subject() {
+        return Integer.toUnsignedLong(tenant) << 32 | currency;
+    }
+
+    Transit plus(long amount) {
+        long sum = low + amount;
+        long carry = Long.compareUnsigned(sum, low) < 0 ? 1 : 0;
+        return new Transit(partition, tenant, currency, high + (amount >> 63) + carry, sum);
+    }
+
+    public BigInteger balance() {
+        BigInteger lower = BigInteger.valueOf(low);
+        BigInteger upper = BigInteger.valueOf(low < 0 ? high + 1 : high);
+        return upper.shiftLeft(Long.SIZE).add(lower);
+    }
+
+    private static final class Layout implements RowType<Transit> {
+        @Override
+        public String name() {
+            return "transit-accounts";
+        }
+
+        @Override
+        public int keyWords() {
+            return 2;
+        }
+
+        @Override
+        public int words() {
+            return 4;
+        }
+
+        @Override
+        public void write(Transit row, long[] words, int at) {
+            words[at] = row.partition;
+            words[at + 1] = row.subject();
+            words[at + 2] = row.high;
+            words[at + 3] = row.low;
+        }
+
+        @Override
+        public Transit read(long[] words, int at) {
+            long subject = words[at + 1];
+            return new Transit(
+                    (int) words[at],
+                    (int) (subject >>> 32),
+                    (int) subject,
+                    words[at + 2],
+                    words[at + 3]);
+        }
+    }
+}

@@ -1,0 +1,192 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Timestamps;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Differences;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Builds response bodies. Values are copied from the rows first, so writing a body reads no state.
+ */
+public final class WalletDocuments {
+    private static final int NUMERIC_DIGITS = 1_000;
+    private static final Reversal NOTHING =
+            Reversal.none(new Reversal.Id(new Id128(0, 0), new Id128(0, 0)));
+
+    private WalletDocuments() {}
+
+    public static AccountDocument account(Wallets state, WalletAccount account, Moment now) {
+        AccountProfile profile = account.profile();
+        return new AccountDocument(
+                state.idOf(profile),
+                profile,
+                state.currency(profile.currency()),
+                account.standing(),
+                state.metadataOf(profile),
+                now.position(account.lastSequence()));
+    }
+
+    public static Document balance(Wallets state, WalletAccount account, Moment now) {
+        String accountId = state.idOf(account.profile());
+        Currency currency = state.currency(account.profile().currency());
+        return out -> {
+            out.text("account_id", accountId);
+            out.text("currency", currency.code());
+            balances(out, currency, account.standing());
+            moment(out, now);
+        };
+    }
+
+    public static void balances(DocumentWriter out, Currency currency, Balances standing) {
+        out.text("posted", currency.format(standing.posted()));
+        out.text("held", currency.format(standing.held()));
+        out.text("incoming", currency.format(standing.incoming()));
+        out.text("available", currency.format(standing.available()));
+        out.number("version", standing.version());
+    }
+
+    public static void moment(DocumentWriter out, Moment moment) {
+        out.text("position", moment.position());
+        out.text("time", Timestamps.format(moment.timeNanos()));
+    }
+
+    /** Renders a pending transfer. */
+    public static Document pending(Transfer transfer, Wallets state, Moment moment) {
+        return under("PENDING", transfer, state, moment);
+    }
+
+    /** Renders a transfer with {@code status} and no outcome details. */
+    public static Document under(String status, Transfer transfer, Wallets state, Moment moment) {
+        Currency money = state.currency(transfer.currency());
+        return transfer(transfer, status, money, moment, NOTHING, out -> {});
+    }
+
+    /** Renders a successful transfer with its reversals. */
+    public static Document succeeded(Transfer transfer, Wallets state, Moment moment) {
+        Currency money = state.currency(transfer.currency());
+        Reversal reversal = state.reversals().of(transfer);
+        return transfer(transfer, "SUCCEEDED", money, moment, reversal, out -> {});
+    }
+
+    /** Renders a refused transfer with its error code. */
+    public static Document refused(
+            Transfer transfer, WalletRejection why, Wallets state, Moment moment) {
+        Currency money = state.currency(transfer.currency());
+        Document code = out -> out.text("code", why.code());
+        return transfer(transfer, "REJECTED", money, moment, NOTHING, code);
+    }
+
+    /** Renders the common fields of a transfer, followed by {@code rest}. */
+    private static Document transfer(
+            Transfer transfer,
+            String status,
+            Currency money,
+            Moment moment,
+            Reversal reversal,
+            Document rest) {
+        List<Document> reversals =
+                reversal.newest().stream().map(part -> part(part, money)).toList();
+        Note note = transfer.note();
+        return out -> {
+            out.text("transaction_id", transfer.id().words());
+            out.text("status", status);
+            out.text("from_account", transfer.from().text());
+            out.text("to_account", transfer.to().text());
+            out.text("amount", money.format(transfer.amount()));
+            out.text("currency", money.code());
+            moment(out, moment);
+            out.text("reversed", money.format(reversal.amount()));
+            out.list("reversals", reversals);
+            note.original()
+                    .ifPresentOrElse(
+                            original -> out.text("reverses", original.id().words()),
+                            () -> out.absent("reverses"));
+            out.text("description", note.description());
+            out.object("metadata", note.metadata().document());
+            rest.write(out);
+        };
+    }
+
+    private static Document part(Reversal.Part part, Currency money) {
+        return out -> {
+            out.text("transaction_id", part.id().words());
+            out.text("amount", money.format(part.amount()));
+        };
+    }
+
+    /**
+     * Writes the fields that identify a transfer or hold in a problem response.
+     *
+     * @param item the id of the transfer or the hold
+     * @param id of the request, which may differ from {@code item}
+     */
+    public static void instance(
+            DocumentWriter out,
+            String collection,
+            CommandId item,
+            String fromAccount,
+            CommandId id) {
+        out.text(
+                "instance",
+                "/v1/" + collection + "/" + item.words() + "?from_account=" + fromAccount);
+        out.text("transaction_id", id.words());
+    }
+
+    /**
+     * The refusal of a repeated id with another body, empty if nothing differs; {@code first} is
+     * the position of the original outcome.
+     */
+    public static Optional<Answer> mismatch(Document instance, Differences differs, Moment first) {
+        return differs.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Answer.rejected(
+                                WalletRejection.IDEMPOTENCY_MISMATCH,
+                                out -> {
+                                    instance.write(out);
+                                    differs.write(out);
+                                    out.text("position", first.position());
+                                }));
+    }
+
+    public static Document currency(Currency currency, String name) {
+        return out -> {
+            out.text("code", currency.code());
+            if (currency.numeric() == 0) {
+                out.absent("numeric");
+            } else {
+                out.text("numeric", digits(currency.numeric()));
+            }
+            out.number("scale", currency.scale());
+            out.text("name", name);
+            out.text("status", "active");
+        };
+    }
+
+    public static Document currencies(Wallets state) {
+        Registry registry = state.registry();
+        List<Document> rows =
+                state.allCurrencies().stream()
+                        .map(row -> currency(row, state.nameOf(row)))
+                        .toList();
+        return out -> {
+            out.number("edition", registry.edition());
+            out.number("number", registry.number());
+            out.list("currencies", rows);
+        };
+    }
+
+    public static Document edition(int edition) {
+        return out -> out.number("edition", edition);
+    }
+
+    private static String digits(int numeric) {
+        return Integer.toString(NUMERIC_DIGITS + numeric).substring(1);
+    }
+}

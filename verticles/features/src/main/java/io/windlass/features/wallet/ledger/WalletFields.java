@@ -1,0 +1,203 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.field.TokenType;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** The fields of the wallet's requests, each declared once. */
+public final class WalletFields {
+    private static final String INVALID_ID = "invalid-id";
+    private static final String METADATA_TOO_LARGE = "metadata-too-large";
+
+    /** The ids that the fast path accepts; others take the normal reader. */
+    public static final TokenType USUAL_ID =
+            FieldTypes.token("A-Za-z0-9._:-", "A-Za-z0-9._:-", 1, 64, INVALID_ID);
+
+    private static final FieldType<String> ID_TYPE = FieldTypes.name(INVALID_ID);
+    private static final FieldType<String> CODE_TYPE =
+            FieldTypes.token("A-Z", "A-Z0-9", 3, 12, FieldType.INVALID_FIELD);
+    private static final FieldType<String> KNOWN_CODE_TYPE =
+            FieldTypes.token("A-Z", "A-Z0-9", 3, 12, Amounts.UNKNOWN_CURRENCY);
+    private static final int REASON_MAX = 200;
+    private static final int NAME_MAX = 100;
+    private static final long HOLD_SECONDS_MAX = 90 * 86_400;
+
+    public static final Field<String> ACCOUNT_ID = Field.path("account_id", ID_TYPE, "alice");
+    public static final Field<String> CURRENCY = Field.body("currency", KNOWN_CODE_TYPE, "USD");
+    public static final Field<AccountKind> KIND =
+            Field.optional(
+                    "kind",
+                    FieldTypes.choice(List.of(AccountKind.values()), AccountKind::word),
+                    "customer");
+    public static final Field<String> OPENING_LIMIT =
+            Field.optional("overdraft_limit", Amounts.text(), "100.00");
+    public static final Field<Boolean> AFFINITY =
+            Field.optional("affinity", FieldTypes.flag(), "true");
+    public static final Field<Boolean> STRIPED =
+            Field.optional("striped", FieldTypes.flag(), "true");
+    public static final Field<Metadata> METADATA =
+            Field.optional("metadata", new MetadataType(), "{\"team\":\"red\"}");
+
+    public static final Field<Direction> DIRECTION =
+            Field.body(
+                    "direction",
+                    FieldTypes.choice(List.of(Direction.values()), Direction::word),
+                    "debit");
+    public static final Field<Metadata> NEW_METADATA =
+            Field.body("metadata", new MetadataType(), "{\"team\":\"red\"}");
+    public static final Field<String> REASON =
+            Field.optional("reason", FieldTypes.words(REASON_MAX), "lost card");
+    public static final Field<String> LIMIT =
+            Field.body("overdraft_limit", Amounts.text(), "50.00");
+    public static final Field<Long> IF_VERSION =
+            Field.optional("if_version", FieldTypes.whole(1, Long.MAX_VALUE), "1");
+
+    public static final Field<String> FROM = Field.body("from_account", ID_TYPE, "bank");
+    public static final Field<String> TO = Field.body("to_account", ID_TYPE, "alice");
+    public static final Field<String> AMOUNT = Field.body("amount", Amounts.text(), "25.00");
+    public static final Field<String> TRANSACTION_ID = id("t-1");
+    public static final Field<String> DESCRIPTION =
+            Field.optional("description", FieldTypes.words(REASON_MAX), "rent of June");
+    public static final Field<String> REVERSED = Field.path("transfer_id", ID_TYPE, "t-1");
+    public static final Field<String> REVERSAL_ID = id("r-1");
+    public static final Field<String> GROUP_ID = id("g-1");
+    public static final Field<String> STRATEGY =
+            Field.optional(
+                    "strategy",
+                    FieldTypes.choice(List.of("saga", "tcc"), Function.identity()),
+                    "saga");
+    public static final Field<String> WAIT =
+            Field.optional(
+                    "wait",
+                    FieldTypes.choice(List.of("applied", "decided"), Function.identity()),
+                    "applied");
+    public static final Field<String> TRANSFER_ID = Field.path("transaction_id", ID_TYPE, "t-1");
+    public static final Field<String> FROM_QUERY = Field.query("from_account", ID_TYPE, "bank");
+
+    public static final Field<String> TO_QUERY =
+            new Field<>(
+                    "to_account",
+                    Field.Place.QUERY,
+                    Field.Presence.OPTIONAL,
+                    ID_TYPE,
+                    "alice",
+                    FieldType.INVALID_FIELD);
+    public static final Field<String> PAID = Field.optional("to_account", ID_TYPE, "alice");
+    public static final Field<String> HOLD_ID = Field.path("hold_id", ID_TYPE, "h-1");
+    public static final Field<String> LEG_HOLD = Field.body("hold_id", ID_TYPE, "h-1");
+    public static final Field<String> NEW_HOLD = id("h-1");
+    public static final Field<String> HOLD_STEP = id("c-1");
+    public static final Field<String> HOLDER = Field.body("from_account", ID_TYPE, "alice");
+    public static final Field<String> HOLDER_QUERY = Field.query("from_account", ID_TYPE, "alice");
+    public static final Field<String> RECEIVER = Field.optional("to_account", ID_TYPE, "bank");
+    public static final Field<Long> EXPIRES_IN =
+            Field.optional("expires_in", FieldTypes.whole(0, HOLD_SECONDS_MAX), "3600");
+    public static final Field<String> PART = Field.optional("amount", Amounts.text(), "5.00");
+    public static final Field<Boolean> FINAL = Field.optional("final", FieldTypes.flag(), "true");
+
+    public static final Field<String> CODE = Field.path("code", CODE_TYPE, "XYZ");
+    public static final Field<Long> SCALE = Field.body("scale", FieldTypes.whole(0, 9), "3");
+    public static final Field<String> NAME = Field.body("name", currencyName(), "Example point");
+
+    /** The wallet's own error codes for malformed requests. */
+    public static final List<String> MALFORMED_CODES =
+            List.of(
+                    INVALID_ID,
+                    METADATA_TOO_LARGE,
+                    Transfer.SAME_ACCOUNT,
+                    Transfer.ID_IN_FUTURE,
+                    Amounts.UNKNOWN_CURRENCY,
+                    Amounts.NOT_STRING,
+                    Amounts.FORMAT,
+                    Amounts.SCALE,
+                    Amounts.NOT_POSITIVE,
+                    Amounts.OUT_OF_RANGE);
+
+    /** The fields of a transfer, in the order of validation. */
+    public static final List<Field<?>> OF_TRANSFER =
+            List.of(
+                    FROM,
+                    TO,
+                    AMOUNT,
+                    CURRENCY,
+                    TRANSACTION_ID,
+                    STRATEGY,
+                    WAIT,
+                    DESCRIPTION,
+                    METADATA);
+
+    private WalletFields() {}
+
+    /** The id of a request that moves or reserves money. */
+    private static Field<String> id(String example) {
+        return Field.body("transaction_id", ID_TYPE, example).orElse("missing-transaction-id");
+    }
+
+    private static FieldType<String> currencyName() {
+        return FieldTypes.text(
+                "^[^\\x00-\\x1f\\x7f]{1," + NAME_MAX + "}$", NAME_MAX, FieldType.INVALID_FIELD);
+    }
+
+    /** Reads a map of strings and enforces the size limits of metadata. */
+    private static final class MetadataType implements FieldType<Metadata> {
+        private static final int COUNT_MAX = 16;
+        private static final int TEXT_BYTES_MAX = 1_024;
+        private static final int BYTES_MAX = 4_096;
+
+        @Override
+        public Read<Metadata> read(String name, Object raw) {
+            if (!(raw instanceof Map<?, ?> map)) {
+                return notTexts(name);
+            }
+            SortedMap<String, String> texts = new TreeMap<>();
+            int bytes = 0;
+            boolean fits = map.size() <= COUNT_MAX;
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                if (!(entry.getKey() instanceof String key)
+                        || !(entry.getValue() instanceof String value)
+                        || !FieldTypes.isUnicode(key)
+                        || !FieldTypes.isUnicode(value)) {
+                    return notTexts(name);
+                }
+                fits &= size(key) <= TEXT_BYTES_MAX && size(value) <= TEXT_BYTES_MAX;
+                bytes += size(key) + size(value);
+                texts.put(key, value);
+            }
+            return fits && bytes <= BYTES_MAX
+                    ? Read.good(new Metadata(texts))
+                    : Read.bad(
+                            METADATA_TOO_LARGE,
+                            name,
+                            name + " holds at most 16 texts of 1 KiB, 4 KiB in all");
+        }
+
+        @Override
+        public Document schema() {
+            return out -> {
+                out.text("type", "object");
+                out.number("maxProperties", COUNT_MAX);
+                out.object("additionalProperties", texts -> texts.text("type", "string"));
+            };
+        }
+
+        private static Read<Metadata> notTexts(String name) {
+            return Read.bad(
+                    FieldType.INVALID_FIELD,
+                    name,
+                    name + " must be an object whose members are texts");
+        }
+
+        private static int size(String text) {
+            return text.getBytes(StandardCharsets.UTF_8).length;
+        }
+    }
+}

@@ -1,0 +1,345 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Source;
+import io.windlass.kernel.channel.ChannelState;
+import io.windlass.kernel.channel.Channels;
+import io.windlass.kernel.endpoint.Slots;
+import io.windlass.kernel.rule.DecidedId;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.NamedRow;
+import io.windlass.kernel.rule.Notice;
+import io.windlass.kernel.table.ByteStore;
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.Rows;
+import io.windlass.kernel.table.TableSource;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The wallet state of one partition, which commands read and events update. The packages above the
+ * ledger keep their tables in {@linkplain #part parts}.
+ */
+public abstract class Wallets implements ChannelState {
+    private static final RowType<NamedRow> NAMES = NamedRow.rows("account-names");
+    private static final RowType<DecidedId> IDS = DecidedId.rows("transaction-ids");
+
+    public static final List<RowType<?>> TABLES =
+            List.of(AccountRow.ROWS, AccountDetail.ROWS, NAMES, IDS, Currency.ROWS, Registry.ROWS);
+
+    /** The handle of no account: accounts are counted from 1. */
+    private static final long NOBODY = 0;
+
+    private static final String NO_ROW = "an event names an account that has no row";
+
+    private final Rows<AccountRow> accounts;
+    private final Rows<AccountDetail> details;
+    private final Rows<NamedRow> names;
+    private final Rows<DecidedId> ids;
+    private final Rows<Currency> currencies;
+    private final Rows<Registry> registries;
+    private final ByteStore bytes;
+    private final Crossings crossings;
+    private final Stripes stripes;
+    private final Reversals reversals;
+    private final AccountView debited = AccountView.unset();
+    private final AccountView credited = AccountView.unset();
+
+    protected Wallets(TableSource source) {
+        this.accounts = source.rows(AccountRow.ROWS);
+        this.details = source.rows(AccountDetail.ROWS);
+        this.names = source.rows(NAMES);
+        this.ids = source.rows(IDS);
+        this.currencies = source.rows(Currency.ROWS);
+        this.registries = source.rows(Registry.ROWS);
+        this.bytes = source.bytes();
+        this.crossings = new Crossings(source);
+        this.stripes = new Stripes(source);
+        this.reversals = new Reversals(source);
+    }
+
+    /** The state that a package above the ledger keeps. */
+    public abstract <T> T part(Class<T> type);
+
+    /** The sequence at which an open request of any protocol has taken this id, or 0. */
+    public abstract long begun(Id128 source, Id128 id);
+
+    /** The notices that external consumers get of an event. */
+    public abstract List<Notice> notices(WalletEvent event, Moment moment);
+
+    /** The channels and clearing accounts between this partition and others. */
+    public Crossings crossings() {
+        return crossings;
+    }
+
+    /** The accounts that have a part in every partition. */
+    public Stripes stripes() {
+        return stripes;
+    }
+
+    /** The reversed amounts of transfers. */
+    public Reversals reversals() {
+        return reversals;
+    }
+
+    @Override
+    public Channels channels() {
+        return crossings.channels();
+    }
+
+    public static Id128 name(int tenant, String accountId) {
+        return Hashes.ofTenantText(tenant, accountId);
+    }
+
+    public Optional<WalletAccount> find(Id128 name) {
+        long handle = handleOf(name);
+        return handle == NOBODY ? Optional.empty() : Optional.of(account(handle));
+    }
+
+    public Optional<WalletAccount> find(int tenant, String accountId) {
+        return find(name(tenant, accountId));
+    }
+
+    /** The reusable view for a transfer's source account. */
+    public AccountView debited() {
+        return debited;
+    }
+
+    /** The reusable view for a transfer's destination account. */
+    public AccountView credited() {
+        return credited;
+    }
+
+    /** Positions {@code view} on an account; returns false if the account does not exist. */
+    public boolean view(Id128 name, AccountView view) {
+        return view(handleOf(name), view);
+    }
+
+    /** Positions {@code view} on an account; returns false if the account does not exist. */
+    public boolean view(long handle, AccountView view) {
+        return accounts.seek(handle, view.row());
+    }
+
+    public WalletAccount account(long handle) {
+        return accounts.find(Key.of(handle))
+                .map(row -> WalletAccount.of(row, detail(handle)))
+                .orElseThrow(() -> new Invariant(NO_ROW));
+    }
+
+    /** The number of accounts that were ever opened. */
+    public long accountCount() {
+        return accounts.count();
+    }
+
+    /**
+     * Returns account {@code number}, from 1 to {@link #accountCount}. Reads committed rows only.
+     */
+    public WalletAccount numbered(long number) {
+        return account(accounts.wordAt((int) number - 1, AccountRow.HANDLE));
+    }
+
+    private AccountDetail detail(long handle) {
+        return details.find(Key.of(handle)).orElseThrow(() -> new Invariant(NO_ROW));
+    }
+
+    /** The skip links of an existing account. */
+    Skips skipsOf(long handle) {
+        return detail(handle).skips();
+    }
+
+    /** The name hash of an existing account. */
+    public Id128 nameOf(long handle) {
+        return new Id128(
+                accounts.word(handle, AccountRow.NAME), accounts.word(handle, AccountRow.NAME + 1));
+    }
+
+    public long touchAccount(long handle) {
+        return accounts.touchRow(handle);
+    }
+
+    public long touchAccount(Id128 name) {
+        return touchAccount(handleOf(name));
+    }
+
+    /** The handle of the account with this name, or {@link #NOBODY}. */
+    public long handleOf(Id128 name) {
+        return names.word(Key.of(name), NamedRow.HANDLE, NOBODY);
+    }
+
+    public long touchName(Id128 name) {
+        return names.touch(Key.of(name));
+    }
+
+    /** Prefetches a transaction id; does nothing if the account does not exist yet. */
+    long touchId(long handle, Id128 id) {
+        return accounts.contains(Key.of(handle)) ? touchId(nameOf(handle), id) : 0;
+    }
+
+    long touchId(Id128 source, Id128 id) {
+        return ids.touch(Key.of(source, id));
+    }
+
+    /** Prefetches the id; required before looking it up. */
+    public long needId(Id128 source, Id128 id) {
+        return ids.need(Key.of(source, id));
+    }
+
+    public String idOf(AccountProfile profile) {
+        return text(profile.idReference());
+    }
+
+    public String idOf(long handle) {
+        return text(details.word(handle, AccountDetail.ID_REFERENCE));
+    }
+
+    public Metadata metadataOf(AccountProfile profile) {
+        return profile.metadataReference() == 0
+                ? Metadata.NONE
+                : Metadata.read(new Source(bytes.get(profile.metadataReference())));
+    }
+
+    /** The handle that the next account to be opened gets. */
+    public long nextHandle(int tenant, String accountId) {
+        return AccountProfile.handle(Slots.of(tenant, accountId), accounts.count() + 1L);
+    }
+
+    public Optional<DecidedId> decided(Id128 source, Id128 id) {
+        return ids.find(Key.of(source, id));
+    }
+
+    /** Whether an id of a source account was used. */
+    public boolean isUsed(Id128 source, Id128 id) {
+        return ids.contains(Key.of(source, id)) || begun(source, id) != 0;
+    }
+
+    public Registry registry() {
+        return registries.find(Registry.KEY).orElse(Registry.EMPTY);
+    }
+
+    public int currencyCount() {
+        return Math.toIntExact(currencies.count());
+    }
+
+    public boolean hasCurrency(int number) {
+        return currencies.contains(Key.of(number));
+    }
+
+    /** The number of decimal places of a currency that exists. */
+    public int scaleOf(int currency) {
+        return Currency.scale(currencies.word(currency, Currency.SCALE));
+    }
+
+    public Optional<Currency> findCurrency(int number) {
+        return currencies.find(Key.of(number));
+    }
+
+    public Currency currency(int number) {
+        return findCurrency(number)
+                .orElseThrow(() -> new Invariant("an account has a currency that has no row"));
+    }
+
+    /** Returns all currencies by number. Reads the whole table, so avoid it on hot paths. */
+    public List<Currency> allCurrencies() {
+        List<Currency> all = new ArrayList<>();
+        for (int number = 1; number <= currencies.count(); number++) {
+            all.add(currency(number));
+        }
+        return all;
+    }
+
+    public Optional<Currency> findCurrency(String code) {
+        return allCurrencies().stream().filter(row -> row.code().equals(code)).findFirst();
+    }
+
+    public String nameOf(Currency currency) {
+        return text(currency.nameReference());
+    }
+
+    public Catalog shared() {
+        Map<String, Currency> byCode = new HashMap<>();
+        allCurrencies().forEach(row -> byCode.put(row.code(), row));
+        return new Catalog(catalogNumber(), byCode, stripes.names());
+    }
+
+    public long catalogNumber() {
+        return Catalog.number(registry().number(), stripes.count());
+    }
+
+    public void open(WalletAccount account) {
+        accounts.put(account.row());
+        details.put(account.detail());
+        names.add(new NamedRow(account.profile().name(), account.profile().handle()));
+    }
+
+    public void change(WalletAccount before, Balances next, long sequence) {
+        WalletAccount after = before.after(next, sequence);
+        accounts.put(after.row());
+        details.put(after.detail());
+    }
+
+    /** Replaces the metadata of an account. */
+    public void describe(long handle, Metadata metadata) {
+        AccountDetail before = detail(handle);
+        if (before.metadataReference() != 0) {
+            bytes.remove(before.metadataReference());
+        }
+        details.put(before.with(store(metadata)));
+    }
+
+    /** Sets the posted balance, as {@link Balances#nextPosted} would. */
+    void post(long handle, long posted, long sequence) {
+        accounts.change(handle, AccountRow.posting(posted, sequence));
+        link(handle, sequence);
+    }
+
+    /** Sets the posted and held balances after a step of a cross-partition transfer. */
+    public void touch(Touched account, long sequence) {
+        long handle = account.handle();
+        accounts.change(handle, AccountRow.moving(account.posted(), account.held(), sequence));
+        link(handle, sequence);
+    }
+
+    /** Sets the posted, held and incoming balances. */
+    public void post(Posting account, long sequence) {
+        accounts.change(account.handle(), AccountRow.moving(account, sequence));
+        link(account.handle(), sequence);
+    }
+
+    private void link(long handle, long sequence) {
+        int levels = Skips.levels(accounts.word(handle, AccountRow.VERSION));
+        if (levels > 0) {
+            details.change(handle, AccountDetail.linking(levels, sequence));
+        }
+    }
+
+    public void decide(DecidedId id) {
+        ids.add(id);
+    }
+
+    public void register(Currency currency) {
+        currencies.put(currency);
+    }
+
+    public void advance(Registry registry) {
+        registries.put(registry);
+    }
+
+    public long store(String text) {
+        return bytes.add(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public long store(Metadata metadata) {
+        return metadata.isEmpty() ? 0 : bytes.add(metadata.toBytes());
+    }
+
+    private String text(long reference) {
+        return new String(bytes.get(reference), StandardCharsets.UTF_8);
+    }
+}

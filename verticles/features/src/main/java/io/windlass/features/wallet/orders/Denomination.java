@@ -1,0 +1,44 @@
+package io.windlass.features.wallet.orders;
+
+import io.windlass.base.wire.Decimals;
+import io.windlass.features.wallet.ledger.Amounts;
+import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import java.util.Optional;
+
+/**
+ * An immutable view of a currency for other features, which store amounts in minor units.
+ *
+ * @param currency its number in every partition
+ * @param code for example {@code USD}
+ * @param scale decimal places
+ */
+public record Denomination(int currency, String code, int scale) {
+    /** Looks up {@code code}; reports an error for {@code field} if the currency is unknown. */
+    public static Read<Denomination> of(Request request, String field, String code) {
+        Optional<Currency> found = request.shared(Catalog.class).find(code);
+        return found.isPresent()
+                ? Read.good(new Denomination(found.get().number(), code, found.get().scale()))
+                : Read.bad(Amounts.UNKNOWN_CURRENCY, field, code + " is not a known currency");
+    }
+
+    /** The field type of amounts: decimal text, which {@link #units} converts. */
+    public static FieldType<String> amounts() {
+        return Amounts.text();
+    }
+
+    /**
+     * Converts {@code text} to minor units, 0 or more; fails on excess decimal places or overflow.
+     */
+    public Read<Long> units(String field, String text) {
+        return Amounts.orZero(field, text, Currency.of(currency, code, 0, scale, 0, 0));
+    }
+
+    /** Writes minor units as text. */
+    public String format(long units) {
+        return Decimals.format(units, scale);
+    }
+}

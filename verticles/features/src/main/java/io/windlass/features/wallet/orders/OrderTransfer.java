@@ -1,0 +1,62 @@
+package io.windlass.features.wallet.orders;
+
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.WalletCommand;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.TransferAcross;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.channel.Arrival;
+import io.windlass.kernel.channel.ChannelCommand;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+
+/**
+ * Moves money for another feature, as a client's transfer would.
+ *
+ * @param arrival identifies the channel message
+ * @param answer the number of the orderer's command that takes the outcome
+ * @param subject a correlation id, returned with the outcome
+ * @param transfer the request
+ * @param partition the partition of the destination account
+ */
+@Message(value = 0x0170, format = 2)
+public record OrderTransfer(
+        Arrival arrival, int answer, String subject, Transfer transfer, int partition)
+        implements WalletCommand, ChannelCommand<Wallets> {
+    @Override
+    public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
+        if (!state.hasCurrency(transfer.currency())) {
+            return ChannelCommand.early("the currency");
+        }
+        Outcome<Wallets> outcome =
+                transfer.decideEarly(state, moment).orElseGet(() -> decideNew(state, moment));
+        if (outcome instanceof Outcome.Logged<Wallets> logged) {
+            Event<Wallets> event = logged.events().get(0);
+            return new Outcome.Logged<>(List.of(TransferOrdered.with(this, event), event));
+        }
+        boolean isLater =
+                outcome instanceof Outcome.Answered<Wallets> answered
+                        && answered.answer() instanceof Unavailable;
+        return isLater ? outcome : Outcome.logged(TransferOrdered.withUsedId(this));
+    }
+
+    @Override
+    public long touch(Wallets state) {
+        return transfer.touch(state);
+    }
+
+    @Override
+    public long touchBehind(Wallets state) {
+        return transfer.touchBehind(state);
+    }
+
+    /** An order arrives once, so it may use the home stripe of a striped account. */
+    private Outcome<Wallets> decideNew(Wallets state, Moment moment) {
+        return partition == moment.partition()
+                ? transfer.decideNew(state)
+                : new TransferAcross(transfer, partition, false).decideNew(state);
+    }
+}

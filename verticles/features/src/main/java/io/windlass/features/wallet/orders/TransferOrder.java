@@ -1,0 +1,68 @@
+package io.windlass.features.wallet.orders;
+
+import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.channel.ChannelAddress;
+import io.windlass.kernel.channel.Channels;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
+
+/**
+ * An order from another feature to move money between two accounts, wherever they are. Its outcome
+ * comes back once, as a message: see the package page.
+ *
+ * @param answer the number of the orderer's command that brings the {@link TransferOutcome}
+ * @param subject a correlation id, returned with the outcome
+ * @param id the transfer id. It shares the source account's scope with client ids, so it needs a
+ *     prefix that clients do not use.
+ * @param tenant the owning tenant
+ * @param from the source account
+ * @param to the destination account
+ * @param amount minor units, at least 1
+ * @param currency see {@link Denomination#currency}
+ */
+public record TransferOrder(
+        int answer,
+        String subject,
+        String id,
+        int tenant,
+        Party from,
+        Party to,
+        long amount,
+        int currency) {
+    /**
+     * An account and its partition.
+     *
+     * @param accountId its id
+     * @param partition the number of the partition that it lives in, see {@link
+     *     io.windlass.kernel.endpoint.Verb.Intent#across}
+     */
+    public record Party(String accountId, int partition) {}
+
+    /**
+     * Applies back-pressure: returns an overload error if the channel to {@code partition} is full.
+     *
+     * @param channels the orderer's channels
+     */
+    public static Optional<Unavailable> refusal(Channels channels, int partition) {
+        return Crossings.refusal(channels, partition);
+    }
+
+    /**
+     * Sends the order. Called by events only.
+     *
+     * @param channels the orderer's channels
+     * @param moment of the event
+     */
+    public void send(Channels channels, Moment moment) {
+        Transfer transfer =
+                Transfer.of(
+                        CommandId.of(id), tenant, from.accountId, to.accountId, amount, currency);
+        channels.send(
+                moment,
+                ChannelAddress.of(from.partition, Crossings.SYSTEM),
+                arrival -> new OrderTransfer(arrival, answer, subject, transfer, to.partition));
+    }
+}

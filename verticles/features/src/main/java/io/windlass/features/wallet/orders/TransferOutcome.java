@@ -1,0 +1,43 @@
+package io.windlass.features.wallet.orders;
+
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
+
+/**
+ * The outcome of a {@link TransferOrder}: subject text | refusal u16 | available u64 | partition
+ * u32 | sequence u64.
+ *
+ * @param subject as the orderer gave it
+ * @param refusal the rejection number, or 0 on success
+ * @param available the source's available balance in minor units if funds were insufficient,
+ *     otherwise 0
+ * @param partition that of the source account
+ * @param sequence the event there that has ended the transfer
+ */
+public record TransferOutcome(
+        String subject, int refusal, long available, int partition, long sequence) {
+    /** The reason for the refusal; empty on success. */
+    public Optional<Rejection> rejection() {
+        return refusal == 0 ? Optional.empty() : Optional.of(WalletRejection.of(refusal));
+    }
+
+    /** The position of the event that has ended the transfer, as clients see it. */
+    public String position() {
+        return new Moment(partition, sequence, 0).position();
+    }
+
+    /** Encodes this outcome into {@code sink}. */
+    public void write(Sink sink) {
+        sink.text(subject).u16(refusal).u64(available).u32(partition).u64(sequence);
+    }
+
+    /** Reads what {@link #write} wrote. */
+    public static TransferOutcome read(Source source) {
+        return new TransferOutcome(
+                source.text(), source.u16(), source.u64(), source.u32(), source.u64());
+    }
+}

@@ -1,0 +1,261 @@
+package io.windlass.features.wallet.packed;
+
+import static io.windlass.base.wire.LittleEndian.u16;
+import static io.windlass.base.wire.LittleEndian.u64;
+import static io.windlass.base.wire.LittleEndian.u8;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.base.layout.TransferLayout;
+import io.windlass.base.wire.Sink;
+import io.windlass.features.wallet.ledger.AccountId;
+import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.Amounts;
+import io.windlass.features.wallet.ledger.Settled;
+import io.windlass.features.wallet.ledger.Stripes;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.Transferred;
+import io.windlass.features.wallet.ledger.WalletCommand;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.TransferAcross;
+import io.windlass.features.wallet.tcc.GroupTransfer;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.Slots;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.packed.Packed;
+import io.windlass.kernel.packed.PackedBytes;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.table.RowType;
+import java.util.Optional;
+
+/**
+ * Transfers between accounts that are named by their handles; see {@link TransferLayout}.
+ *
+ * <p>{@code op} is 1, the flag 4 chooses TC/C, and everything behind the flags is 0.
+ */
+final class PackedTransfers extends PackedBytes<Wallets> {
+
+    /** The estimated memory per command, including its result. */
+    private static final int COMMAND_BYTES = 128;
+
+    static final String UNSUPPORTED = "unsupported-operation";
+    static final String UNKNOWN_HANDLE = "unknown-handle";
+    private static final AccountId MISSING = AccountId.of(0, "");
+
+    private final TransferResults results;
+
+    /** The destination partition of each cross-partition item; empty if there is no such item. */
+    private int[] others = {};
+
+    /** The ids of these accounts, which are read there; null if that has failed. */
+    private AccountId[] credited = {};
+
+    private PackedTransfers(Packed.Caller caller, byte[] commands) {
+        super(WalletPacked.TRANSFERS, caller, commands, TransferLayout.BYTES);
+        this.results = new TransferResults(noted(), caller.reads());
+    }
+
+    static Optional<Packed<Wallets>> open(Packed.Caller caller, byte[] commands) {
+        return Optional.of(new PackedTransfers(caller, commands));
+    }
+
+    @Override
+    public int commandBytes() {
+        return COMMAND_BYTES;
+    }
+
+    @Override
+    public int partition(int index, int partitions) {
+        int debit = partitionOf(word(index, TransferLayout.DEBIT_AT), partitions);
+        int credit = partitionOf(word(index, TransferLayout.CREDIT_AT), partitions);
+        if (!isStriped(index, TransferLayout.DEBIT_AT)) {
+            return debit == credit || isStriped(index, TransferLayout.CREDIT_AT) ? debit : SEVERAL;
+        }
+        return isStriped(index, TransferLayout.CREDIT_AT)
+                ? Slots.partitionIndex(Slots.of(caller().tenant(), id(index).words()), partitions)
+                : credit;
+    }
+
+    private boolean isStriped(int index, int side) {
+        return (word(index, side) & Stripes.HANDLE_BIT) != 0;
+    }
+
+    /** The handle that one side of a command has in the deciding partition. */
+    private long handle(Wallets state, int index, int side) {
+        return state.stripes().local(word(index, side));
+    }
+
+    @Override
+    public int across(int index, int partitions, int first) {
+        if (others.length == 0) {
+            others = new int[count()];
+            credited = new AccountId[count()];
+        }
+        others[index] = first + partitionOf(word(index, TransferLayout.CREDIT_AT), partitions);
+        return partitionOf(word(index, TransferLayout.DEBIT_AT), partitions);
+    }
+
+    @Override
+    public int reads(int index, int partitions) {
+        return isAcross(index)
+                ? partitionOf(word(index, TransferLayout.CREDIT_AT), partitions)
+                : NOBODY;
+    }
+
+    @Override
+    public void read(Wallets committed, int index) {
+        long credit = word(index, TransferLayout.CREDIT_AT);
+        AccountView view = committed.credited();
+        boolean isThere = committed.view(credit, view) && view.tenant() == caller().tenant();
+        credited[index] = isThere ? new AccountId(committed.idOf(credit), view.name()) : MISSING;
+    }
+
+    private boolean isAcross(int index) {
+        return others.length > 0 && others[index] != 0;
+    }
+
+    private static int partitionOf(long handle, int partitions) {
+        return Slots.partitionIndex((int) (handle >>> RowType.NUMBER_BITS), partitions);
+    }
+
+    @Override
+    public long touch(Wallets state, int index) {
+        return state.touchAccount(handle(state, index, TransferLayout.DEBIT_AT))
+                ^ state.touchAccount(handle(state, index, TransferLayout.CREDIT_AT));
+    }
+
+    /**
+     * Prefetches the id in the second pass, because its key needs the name from the account's row.
+     */
+    @Override
+    public long touchBehind(Wallets state, int index) {
+        AccountView source = state.debited();
+        return state.view(handle(state, index, TransferLayout.DEBIT_AT), source)
+                ? state.needId(source.name(), id(index).value())
+                : 0;
+    }
+
+    @Override
+    public Optional<Event<Wallets>> usual(Wallets state, int index, Moment moment) {
+        AccountView source = state.debited();
+        AccountView destination = state.credited();
+        long debit = handle(state, index, TransferLayout.DEBIT_AT);
+        long credit = handle(state, index, TransferLayout.CREDIT_AT);
+        long amount = word(index, TransferLayout.AMOUNT_AT);
+        CommandId id = id(index);
+        boolean isUsual =
+                isPlain(index)
+                        && !isAcross(index)
+                        && amount > 0
+                        && debit != credit
+                        && state.view(debit, source)
+                        && state.view(credit, destination)
+                        && source.tenant() == caller().tenant()
+                        && destination.tenant() == caller().tenant();
+        return isUsual
+                ? Transfer.usual(state, id, amount, currency(index), moment)
+                : Optional.empty();
+    }
+
+    @Override
+    public Read<Command<Wallets>> command(Wallets state, int index) {
+        if (!isPlain(index)) {
+            return Read.bad(UNSUPPORTED, "", "only operation 1 is supported so far");
+        }
+        long amount = word(index, TransferLayout.AMOUNT_AT);
+        if (amount <= 0) {
+            return Read.bad(Amounts.NOT_POSITIVE, "amount", "amount must be more than zero");
+        }
+        long debit = handle(state, index, TransferLayout.DEBIT_AT);
+        long credit = handle(state, index, TransferLayout.CREDIT_AT);
+        if (!isOwn(state, debit)) {
+            return Read.bad(
+                    UNKNOWN_HANDLE,
+                    "debit",
+                    "no account has the handle " + word(index, TransferLayout.DEBIT_AT));
+        }
+        boolean isAcross = isAcross(index);
+        if (isAcross && credited[index] == null) {
+            return Read.good(new Postponed());
+        }
+        if (isAcross ? credited[index].equals(MISSING) : !isOwn(state, credit)) {
+            return Read.bad(
+                    UNKNOWN_HANDLE,
+                    "credit",
+                    "no account has the handle " + word(index, TransferLayout.CREDIT_AT));
+        }
+        AccountId to =
+                isAcross
+                        ? credited[index]
+                        : new AccountId(state.idOf(credit), state.nameOf(credit));
+        AccountId from = new AccountId(state.idOf(debit), state.nameOf(debit));
+        Transfer transfer =
+                new Transfer(id(index), caller().tenant(), from, to, amount, currency(index));
+        if (!isAcross) {
+            return Read.good(transfer);
+        }
+        return Read.good(
+                u8(bytes(), index * TransferLayout.BYTES + TransferLayout.FLAGS_AT)
+                                == TransferLayout.TCC
+                        ? GroupTransfer.single(transfer, others[index], true)
+                        : new TransferAcross(transfer, others[index], true));
+    }
+
+    @Override
+    public void logged(int index, Event<Wallets> event, Moment moment) {
+        Transferred done = (Transferred) event;
+        long from =
+                isStriped(index, TransferLayout.DEBIT_AT) ? Settled.STRIPED : done.from().posted();
+        long to = isStriped(index, TransferLayout.CREDIT_AT) ? Settled.STRIPED : done.to().posted();
+        results.done(index, from, to, moment, false);
+    }
+
+    @Override
+    public void answered(int index, Answer answer, boolean replayed) {
+        results.answered(index, answer, replayed);
+    }
+
+    private boolean isOwn(Wallets state, long handle) {
+        AccountView view = state.debited();
+        return state.view(handle, view) && view.tenant() == caller().tenant();
+    }
+
+    /** Whether the item is a plain transfer with no flags or optional fields. */
+    private boolean isPlain(int index) {
+        int at = index * TransferLayout.BYTES;
+        return u8(bytes(), at + TransferLayout.OP_AT) == TransferLayout.TRANSFER
+                && (u8(bytes(), at + TransferLayout.FLAGS_AT) & ~TransferLayout.TCC) == 0
+                && (u16(bytes(), at + TransferLayout.CODE_AT)
+                                | u16(bytes(), at + TransferLayout.RESERVED_AT))
+                        == 0
+                && (u64(bytes(), at + TransferLayout.TTL_SECONDS_AT)
+                                | u64(bytes(), at + TransferLayout.METADATA_HASH_AT))
+                        == 0;
+    }
+
+    private int currency(int index) {
+        return u16(bytes(), index * TransferLayout.BYTES + TransferLayout.CURRENCY_AT);
+    }
+
+    /** Stands for a transfer whose receiver's partition could not be read; it has no bytes. */
+    private record Postponed() implements Command<Wallets> {
+        @Override
+        public int type() {
+            return WalletCommand.TRANSFER;
+        }
+
+        @Override
+        public void write(Sink sink) {
+            throw new Invariant("packed transfers go to other nodes as they came");
+        }
+
+        @Override
+        public Outcome<Wallets> decide(Wallets state, Moment moment) {
+            return Outcome.answered(SharedTable.STALE);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.windlass.features.wallet.packed;
+
+import io.windlass.base.layout.ResultLayout;
+import io.windlass.base.layout.TransferLayout;
+import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.Stripes;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.protocol.PackedKind;
+import io.windlass.kernel.query.Finding;
+import java.util.List;
+
+/** The packed wallet messages of the binary protocol. */
+public final class WalletPacked {
+    /** The type number of frames that carry transfers. */
+    static final int TRANSFERS = 5;
+
+    private static final int SCALE_SHIFT = 16;
+
+    public static final List<PackedKind<Wallets>> ALL =
+            List.of(
+                    new PackedKind<>(
+                            TRANSFERS,
+                            Endpoint.Scope.WRITE,
+                            TransferLayout.BYTES,
+                            ResultLayout.BYTES,
+                            PackedTransfers::open,
+                            WalletPacked::handleOf));
+
+    private WalletPacked() {}
+
+    /**
+     * Resolves an id to its handle. {@code detail} holds the currency number (16 bits) and scale (8
+     * bits).
+     */
+    private static Verb.Inquiry<Wallets> handleOf(int tenant, String accountId) {
+        return new Verb.Inquiry<>(
+                Route.of(tenant, accountId),
+                (state, now) -> new Finding.Found<>(handle(state, tenant, accountId)));
+    }
+
+    private static Answer handle(Wallets state, int tenant, String accountId) {
+        AccountView view = state.debited();
+        if (!state.view(Wallets.name(tenant, accountId), view)) {
+            return Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND);
+        }
+        long handle = view.handle() | (state.stripes().has(view.name()) ? Stripes.HANDLE_BIT : 0);
+        long detail = view.currency() | (long) state.scaleOf(view.currency()) << SCALE_SHIFT;
+        return Answer.done(
+                out -> {
+                    out.number("handle", handle);
+                    out.number("detail", detail);
+                });
+    }
+}

@@ -1,0 +1,265 @@
+package io.windlass.features.wallet.packed;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.ledger.AccountId;
+import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.TransferAcross;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.packed.ItemOutcomes;
+import io.windlass.kernel.packed.ItemTexts;
+import io.windlass.kernel.packed.PackedItems;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The transfers of a JSON batch, which name accounts by id. Plain transfers are packed into words;
+ * the others are kept as command records.
+ *
+ * <pre>
+ *   0 name of from        2 name of to          4 id          6 amount
+ *   7 partition 32 | kind 16 | currency 16      8 handle of from   9 handle of to
+ * </pre>
+ *
+ * <p>The partition is that of the destination, if it is another one.
+ *
+ * <p>The partition caches the handles between prefetching and deciding, and uses one only if its
+ * account has the expected name.
+ */
+final class WrittenTransfers implements PackedItems<Wallets> {
+    /** The memory of a transfer that becomes a record, in bytes; the others take less. */
+    private static final int COMMAND_BYTES = 512;
+
+    private static final int USUAL_ITEMS = 1_024;
+    private static final int WORDS = 10;
+    private static final int FROM = 0;
+    private static final int TO = 2;
+    private static final int ID = 4;
+    private static final int AMOUNT = 6;
+    private static final int KIND = 7;
+    private static final int FROM_HANDLE = 8;
+    private static final int TO_HANDLE = 9;
+    private static final int CURRENCY_MASK = 0xFFFF;
+    private static final int KIND_SHIFT = 16;
+    private static final int KIND_MASK = 0xFFFF;
+    private static final int PARTITION_SHIFT = 32;
+    private static final int NOTHING = 0;
+    private static final int RECORD = 1;
+    private static final int UUID = 2;
+    private static final int TEXT = 3;
+
+    private final int tenant;
+    private final Catalog catalog;
+    private final ItemTexts texts;
+    private final ItemOutcomes outcomes;
+    private final Map<Integer, Verb.Intent<Wallets>> records = new HashMap<>();
+    private long[] words = new long[USUAL_ITEMS * WORDS];
+    private int count;
+
+    /** Creates an empty batch for {@code tenant}. */
+    WrittenTransfers(int tenant, Catalog catalog, ItemTexts texts, ItemOutcomes outcomes) {
+        this.tenant = tenant;
+        this.catalog = catalog;
+        this.texts = texts;
+        this.outcomes = outcomes;
+    }
+
+    void add(CommandId id, Id128 from, Id128 to, long amount, int currency) {
+        int at = next(id.isUuid() ? UUID : TEXT);
+        set(at + FROM, from);
+        set(at + TO, to);
+        set(at + ID, id.value());
+        words[at + AMOUNT] = amount;
+        words[at + KIND] |= currency;
+    }
+
+    void add(Verb.Intent<Wallets> intent) {
+        records.put(count, intent);
+        next(RECORD);
+    }
+
+    void skip() {
+        next(NOTHING);
+    }
+
+    private int next(int kind) {
+        int at = count * WORDS;
+        if (at == words.length) {
+            words = Arrays.copyOf(words, at * 2);
+        }
+        words[at + KIND] = (long) kind << KIND_SHIFT;
+        count++;
+        return at;
+    }
+
+    private void set(int at, Id128 value) {
+        words[at] = value.high();
+        words[at + 1] = value.low();
+    }
+
+    @Override
+    public int count() {
+        return count;
+    }
+
+    @Override
+    public int commandBytes() {
+        return COMMAND_BYTES;
+    }
+
+    @Override
+    public int partition(int index, int partitions) {
+        int kind = kind(index);
+        if (kind == NOTHING) {
+            return NOBODY;
+        }
+        if (partitions == 1) {
+            return 0;
+        }
+        Route route = kind == RECORD ? records.get(index).route() : catalog.route(transfer(index));
+        return route.partition(partitions).orElse(SEVERAL);
+    }
+
+    @Override
+    public int across(int index, int partitions, int first) {
+        if (kind(index) == RECORD) {
+            Verb.Intent<Wallets> intent = records.get(index).in(partitions, first);
+            records.put(index, intent);
+            return intent.route().partition(partitions).orElse(SEVERAL);
+        }
+        long other = (long) first + Route.of(tenant, to(index)).partition(partitions).orElseThrow();
+        words[index * WORDS + KIND] |= other << PARTITION_SHIFT;
+        return Route.of(tenant, from(index)).partition(partitions).orElseThrow();
+    }
+
+    @Override
+    public long touch(Wallets state, int index) {
+        if (kind(index) == RECORD) {
+            return record(index).touch(state);
+        }
+        Id128 source = pair(index, FROM);
+        return state.touchName(source)
+                ^ state.touchName(pair(index, TO))
+                ^ state.needId(source, pair(index, ID));
+    }
+
+    @Override
+    public long touchBehind(Wallets state, int index) {
+        if (kind(index) == RECORD) {
+            return record(index).touchBehind(state);
+        }
+        int at = index * WORDS;
+        long from = state.handleOf(pair(index, FROM));
+        long to = state.handleOf(pair(index, TO));
+        words[at + FROM_HANDLE] = from;
+        words[at + TO_HANDLE] = to;
+        return state.touchAccount(from) ^ state.touchAccount(to);
+    }
+
+    @Override
+    public Optional<Event<Wallets>> usual(Wallets state, int index, Moment moment) {
+        boolean isThere =
+                kind(index) != RECORD
+                        && partition(index) == 0
+                        && view(state, index, FROM_HANDLE, FROM, state.debited())
+                        && view(state, index, TO_HANDLE, TO, state.credited());
+        return isThere
+                ? Transfer.usual(state, id(index), word(index, AMOUNT), currency(index), moment)
+                : Optional.empty();
+    }
+
+    private boolean view(Wallets state, int index, int handle, int name, AccountView view) {
+        return state.view(word(index, handle), view) && view.isNamed(pair(index, name));
+    }
+
+    @Override
+    public Command<Wallets> command(int index) {
+        if (kind(index) == RECORD) {
+            return record(index);
+        }
+        Transfer transfer = transfer(index);
+        int partition = partition(index);
+        return partition == 0 ? transfer : new TransferAcross(transfer, partition, true);
+    }
+
+    @Override
+    public void logged(int index, Event<Wallets> event, Moment moment) {
+        outcomes.done(index, moment);
+    }
+
+    @Override
+    public void answered(int index, Answer answer, boolean replayed) {
+        outcomes.answered(index, answer, replayed);
+    }
+
+    @Override
+    public void stands(int index, int partition, long sequence) {
+        outcomes.stands(index, partition, sequence);
+    }
+
+    @Override
+    public Optional<Unavailable.Reason> unavailable(int index) {
+        return outcomes.answer(index).orElse(null) instanceof Unavailable unavailable
+                ? Optional.of(unavailable.reason())
+                : Optional.empty();
+    }
+
+    private Transfer transfer(int index) {
+        return new Transfer(
+                id(index),
+                tenant,
+                new AccountId(from(index), pair(index, FROM)),
+                new AccountId(to(index), pair(index, TO)),
+                word(index, AMOUNT),
+                currency(index));
+    }
+
+    private Command<Wallets> record(int index) {
+        return records.get(index).command();
+    }
+
+    private CommandId id(int index) {
+        String text = kind(index) == TEXT ? texts.text(index, TransferPacking.ID) : "";
+        return new CommandId(pair(index, ID), text);
+    }
+
+    private String from(int index) {
+        return texts.text(index, TransferPacking.FROM);
+    }
+
+    private String to(int index) {
+        return texts.text(index, TransferPacking.TO);
+    }
+
+    private int kind(int index) {
+        return (int) (word(index, KIND) >>> KIND_SHIFT) & KIND_MASK;
+    }
+
+    private int partition(int index) {
+        return (int) (word(index, KIND) >>> PARTITION_SHIFT);
+    }
+
+    private int currency(int index) {
+        return (int) word(index, KIND) & CURRENCY_MASK;
+    }
+
+    private Id128 pair(int index, int at) {
+        return new Id128(word(index, at), word(index, at + 1));
+    }
+
+    private long word(int index, int at) {
+        return words[index * WORDS + at];
+    }
+}

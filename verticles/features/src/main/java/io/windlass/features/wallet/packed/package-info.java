@@ -1,0 +1,7 @@
+/**
+ * Transfers come as records, as packed ones that name accounts by handle ({@code PackedTransfers}),
+ * or as packed ones of a JSON batch that name them by id ({@code WrittenTransfers}); {@code
+ * Transfer} has the rules of all three. {@code KeptNames} caches the hashes of up to 32,768 recent
+ * account ids.
+ */
+package io.windlass.features.wallet.packed;

@@ -1,0 +1,112 @@
+package io.windlass.features.wallet.saga;
+
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Touched;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.WalletCommand;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.LastingCommand;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.table.Key;
+import java.util.Optional;
+
+/**
+ * Moves money to an account in another partition: transfer | partition u32 | awaited u8.
+ *
+ * <pre>
+ *   source's partition                        destination's partition
+ *   TransferAcross
+ *     TransferReserved   --CreditTransfer-->  CreditDecided: credited or refused
+ *     TransferEnded      &lt;--EndTransfer-----
+ * </pre>
+ *
+ * <p>The money is held at the source until the other partition replies, and is then settled or
+ * released. Nothing that was posted is ever taken back.
+ *
+ * @param transfer the request
+ * @param partition the partition of the destination account
+ * @param isAwaited whether the client waits for the final outcome
+ */
+@Message(value = 0x0109, format = 2)
+public record TransferAcross(Transfer transfer, int partition, boolean isAwaited)
+        implements WalletCommand, LastingCommand<Wallets> {
+    @Override
+    public void write(Sink sink) {
+        transfer.write(sink);
+        sink.u32(partition).u8(isAwaited ? 1 : 0);
+    }
+
+    @Override
+    public Outcome<Wallets> decide(Wallets state, Moment moment) {
+        return transfer.decideRouted(state, moment).orElseGet(() -> decideNew(state));
+    }
+
+    /** Decides a well-formed transfer whose id is new. */
+    public Outcome<Wallets> decideNew(Wallets state) {
+        AccountView source = state.debited();
+        if (!state.view(transfer.from().name(), source)) {
+            return refuse(transfer, WalletRejection.SOURCE_NOT_FOUND, 0);
+        }
+        Transfer wanted = state.reversals().whole(transfer);
+        long amount = wanted.amount();
+        Optional<WalletRejection> no =
+                Transfer.refusalToHold(source, amount, transfer.currency())
+                        .or(() -> state.reversals().refusal(wanted));
+        if (no.isPresent()) {
+            boolean tellsFunds = no.get() == WalletRejection.INSUFFICIENT_FUNDS;
+            return refuse(wanted, no.get(), tellsFunds ? source.available() : 0);
+        }
+        Optional<Unavailable> full = Crossings.refusal(state.channels(), partition);
+        if (full.isPresent()) {
+            return Outcome.answered(full.get());
+        }
+        long held = source.held() + amount;
+        return Outcome.logged(
+                new TransferReserved(
+                        new TransferAcross(wanted, partition, isAwaited),
+                        Touched.of(state, source, source.posted(), held)));
+    }
+
+    private Outcome<Wallets> refuse(Transfer wanted, WalletRejection why, long available) {
+        TransferAcross refused = new TransferAcross(wanted, partition, isAwaited);
+        return Outcome.logged(new ReserveRefused(refused, why, available));
+    }
+
+    @Override
+    public long touch(Wallets state) {
+        return transfer.touch(state);
+    }
+
+    @Override
+    public long touchBehind(Wallets state) {
+        return state.touchAccount(transfer.from().name());
+    }
+
+    @Override
+    public Optional<Answer> mismatch(Wallets state, Event<Wallets> first, Moment moment) {
+        return transfer.mismatch(state, first, moment);
+    }
+
+    @Override
+    public Key outcomeKey() {
+        return Key.of(transfer.from().name(), transfer.id().value());
+    }
+
+    @Override
+    public boolean isOpen(Wallets committed) {
+        return committed.begun(transfer.from().name(), transfer.id().value()) != 0;
+    }
+
+    static TransferAcross read(Source source) {
+        return new TransferAcross(Transfer.read(source), source.u32(), source.u8() != 0);
+    }
+}

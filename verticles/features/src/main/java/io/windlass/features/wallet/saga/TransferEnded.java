@@ -1,0 +1,113 @@
+package io.windlass.features.wallet.saga;
+
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Phases;
+import io.windlass.features.wallet.ledger.Refusal;
+import io.windlass.features.wallet.ledger.Settled;
+import io.windlass.features.wallet.ledger.Touched;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.TransferEvent;
+import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.DecidedId;
+import io.windlass.kernel.rule.EndingEvent;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.Key;
+
+/**
+ * A cross-partition transfer was settled or released at its source: command | transfer | partition
+ * u32 | begun u64 | time u64 | account.
+ *
+ * @param cause the command, which carries the destination's outcome
+ * @param transfer the original request
+ * @param partition the partition of the destination account
+ * @param begun the sequence of {@link TransferReserved}
+ * @param begunNanos its time
+ * @param from the source account after the event
+ */
+@Message(value = 0x018D, format = Crossings.FORMAT)
+public record TransferEnded(
+        EndTransfer cause,
+        Transfer transfer,
+        int partition,
+        long begun,
+        long begunNanos,
+        Touched from)
+        implements TransferEvent, EndingEvent<Wallets> {
+    @Override
+    public void write(Sink sink) {
+        cause.write(sink);
+        transfer.write(sink);
+        sink.u32(partition).u64(begun).u64(begunNanos);
+        from.write(sink);
+    }
+
+    @Override
+    public void evolve(Wallets state, Moment moment) {
+        state.channels().receive(cause.arrival());
+        Sagas.of(state).end(cause, moment);
+        state.touch(from, moment.sequence());
+        if (cause.rejection().isEmpty()) {
+            state.crossings().book(partition, transfer, transfer.amount());
+        } else {
+            state.reversals().keep(transfer);
+        }
+        state.decide(
+                new DecidedId(cause.source(), cause.id(), moment.sequence(), transfer.bodyHash()));
+    }
+
+    @Override
+    public Answer answer(Wallets state, Moment moment) {
+        if (cause.rejection().isPresent()) {
+            return Refusal.of(transfer, cause.rejection().get(), 0, state, moment);
+        }
+        return Settled.of(transfer, from.posted(), cause.balance(), state, moment);
+    }
+
+    @Override
+    public EndTransfer cause(Wallets state) {
+        return cause;
+    }
+
+    @Override
+    public Key outcomeKey() {
+        return Key.of(cause.source(), cause.id());
+    }
+
+    @Override
+    public Transfer transfer(Wallets state) {
+        return transfer;
+    }
+
+    @Override
+    public boolean hasMoved() {
+        return cause.rejection().isEmpty();
+    }
+
+    @Override
+    public Document document(Wallets state, Moment moment) {
+        return cause.rejection()
+                .map(why -> WalletDocuments.refused(transfer, why, state, moment))
+                .orElseGet(() -> WalletDocuments.succeeded(transfer, state, moment));
+    }
+
+    @Override
+    public Phases phases(Moment moment) {
+        return SagaPhases.ended(this, moment);
+    }
+
+    static TransferEnded read(Source source) {
+        return new TransferEnded(
+                EndTransfer.read(source),
+                Transfer.read(source),
+                source.u32(),
+                source.u64(),
+                source.u64(),
+                Touched.read(source));
+    }
+}

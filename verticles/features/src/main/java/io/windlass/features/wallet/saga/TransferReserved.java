@@ -1,0 +1,75 @@
+package io.windlass.features.wallet.saga;
+
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.ledger.Begun;
+import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Phases;
+import io.windlass.features.wallet.ledger.Touched;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.TransferEvent;
+import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.channel.ChannelAddress;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+
+/**
+ * The amount of a cross-partition transfer was reserved at its source.
+ *
+ * @param cause the command
+ * @param from the source account after the event
+ */
+@Message(value = 0x018A, format = Crossings.FORMAT)
+public record TransferReserved(TransferAcross cause, Touched from) implements TransferEvent {
+    @Override
+    public void write(Sink sink) {
+        cause.write(sink);
+        from.write(sink);
+    }
+
+    @Override
+    public void evolve(Wallets state, Moment moment) {
+        Transfer transfer = cause.transfer();
+        state.touch(from, moment.sequence());
+        state.reversals().give(transfer);
+        Sagas.of(state).begin(transfer, cause.partition(), moment);
+        state.channels()
+                .send(
+                        moment,
+                        ChannelAddress.of(cause.partition(), Crossings.SYSTEM),
+                        arrival -> new CreditTransfer(arrival, transfer));
+    }
+
+    @Override
+    public Answer answer(Wallets state, Moment moment) {
+        return new Answer.Accepted(
+                Answer.Success.PENDING, new Begun(cause.transfer().id(), moment));
+    }
+
+    @Override
+    public TransferAcross cause(Wallets state) {
+        return cause;
+    }
+
+    @Override
+    public Transfer transfer(Wallets state) {
+        return cause.transfer();
+    }
+
+    @Override
+    public Document document(Wallets state, Moment moment) {
+        return WalletDocuments.pending(cause.transfer(), state, moment);
+    }
+
+    @Override
+    public Phases phases(Moment moment) {
+        return SagaPhases.begun(moment, cause.partition());
+    }
+
+    static TransferReserved read(Source source) {
+        return new TransferReserved(TransferAcross.read(source), Touched.read(source));
+    }
+}

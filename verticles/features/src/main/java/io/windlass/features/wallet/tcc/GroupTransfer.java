@@ -1,0 +1,165 @@
+package io.windlass.features.wallet.tcc;
+
+import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.TransferEvent;
+import io.windlass.features.wallet.ledger.WalletCommand;
+import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Differences;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.LastingCommand;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.table.Key;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Makes several transfers or none. Across partitions it tries, then confirms or cancels (TC/C):
+ *
+ * <pre>
+ *   coordinator, where the first source is     each other partition
+ *   GroupBegun   reserves     --TryBranch-->   BranchTried   reserves, or refuses
+ *   GroupHeard   has decided  --EndBranch-->   BranchEnded   moves the money, or sets it free
+ *   GroupEnded
+ * </pre>
+ *
+ * <p>The decision stands in the coordinator's log: whoever leads it next goes on from there. Money
+ * that is reserved on both sides can be moved whatever has become of the accounts.
+ *
+ * @param legs the transfers, at least one
+ * @param isAwaited whether the sender wants to hear the outcome
+ * @param isSingle whether it is a single transfer that is to be done like this
+ */
+@Message(value = 0x0116, format = 2)
+public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
+        implements WalletCommand, LastingCommand<Wallets> {
+    private static final int LEG_BYTES = 512;
+
+    /** A message, like a list in a row, has at most 65,535 bytes. */
+    private static final int SHARES_BYTES_MAX = 65_000;
+
+    /** A transfer to another partition. */
+    public static GroupTransfer single(Transfer transfer, int partition, boolean isAwaited) {
+        return new GroupTransfer(List.of(new Leg(transfer, Leg.HERE, partition)), isAwaited, true);
+    }
+
+    public Transfer first() {
+        return legs.get(0).transfer();
+    }
+
+    CommandId id() {
+        return first().id();
+    }
+
+    /** The other partitions that take part, in order. */
+    List<Integer> others() {
+        Leg only = legs.get(0);
+        if (legs.size() == 1 && only.from() == Leg.HERE && only.to() != Leg.HERE) {
+            return List.of(only.to());
+        }
+        TreeSet<Integer> others = new TreeSet<>();
+        legs.forEach(leg -> Stream.of(leg.from(), leg.to()).forEach(others::add));
+        others.remove(Leg.HERE);
+        return List.copyOf(others);
+    }
+
+    @Override
+    public int bytes() {
+        return LEG_BYTES * legs.size();
+    }
+
+    @Override
+    public Outcome<Wallets> decide(Wallets state, Moment moment) {
+        for (Leg leg : legs) {
+            Optional<Outcome<Wallets>> early = leg.transfer().decideShape(state, moment);
+            if (early.isPresent()) {
+                return early.get();
+            }
+        }
+        return state.stripes()
+                .misrouted(first(), moment)
+                .or(() -> first().recall(state))
+                .orElseGet(() -> decideNew(state));
+    }
+
+    private Outcome<Wallets> decideNew(Wallets state) {
+        List<Share> own = Share.of(legs, Leg.HERE);
+        Changes changes = new Changes(state);
+        List<Integer> others = others();
+        Optional<FailedLeg> failure = others.isEmpty() ? changes.move(own) : changes.reserve(own);
+        if (failure.isPresent()) {
+            return Outcome.logged(new GroupEvent.GroupRefused(this, failure.get()));
+        }
+        if (others.isEmpty()) {
+            return Outcome.logged(new GroupEvent.GroupMoved(this, changes.postings()));
+        }
+        for (int other : others) {
+            if (!isSingle
+                    && Share.of(legs, other).stream().mapToInt(Share::bytes).sum()
+                            > SHARES_BYTES_MAX) {
+                return WalletCommand.malformed(
+                        FieldType.INVALID_FIELD,
+                        "legs",
+                        "the ids of the legs are too long: use fewer legs or a shorter id");
+            }
+            Optional<Unavailable> full = Crossings.refusal(state.channels(), other);
+            if (full.isPresent()) {
+                return Outcome.answered(full.get());
+            }
+        }
+        return Outcome.logged(new GroupEvent.GroupBegun(this, changes.postings()));
+    }
+
+    @Override
+    public long touch(Wallets state) {
+        long touched = 0;
+        for (Leg leg : legs) {
+            touched += leg.transfer().touch(state);
+        }
+        return touched;
+    }
+
+    @Override
+    public Optional<Answer> mismatch(Wallets state, Event<Wallets> first, Moment moment) {
+        if (isSingle) {
+            return first().mismatch(state, first, moment);
+        }
+        Differences differs = new Differences();
+        if (first instanceof GroupEvent event && event.isGroup()) {
+            differs.compare("legs", transfers(), event.group().transfers());
+        } else {
+            boolean hasHoldLegs = first instanceof TransferEvent other && other.isGroup();
+            differs.add(hasHoldLegs ? "legs" : Transfer.OPERATION);
+        }
+        return WalletDocuments.mismatch(instance(), differs, moment);
+    }
+
+    /** The members that a problem has about it. */
+    Document instance() {
+        return first().instance("transfers/group");
+    }
+
+    private List<Transfer> transfers() {
+        return legs.stream().map(Leg::transfer).toList();
+    }
+
+    @Override
+    public Key outcomeKey() {
+        return Key.of(first().from().name(), id().value());
+    }
+
+    @Override
+    public boolean isOpen(Wallets committed) {
+        return committed.begun(first().from().name(), id().value()) != 0;
+    }
+}

@@ -1,0 +1,72 @@
+package io.windlass.features.wallet.tcc;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.ledger.WalletEvent;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.table.TableSource;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The open groups that this partition coordinates, and its branches of those that others do. */
+public final class TccGroups {
+    private final Records<OpenGroup.Id, OpenGroup> groups;
+    private final Records<OpenGroup.Id, Branch> branches;
+    private final Function<HearBranch, Optional<WalletEvent>> otherReplies;
+
+    /** Creates the state; {@code otherReplies} decides on the reply of a branch without a group. */
+    public TccGroups(TableSource source, Function<HearBranch, Optional<WalletEvent>> otherReplies) {
+        this.groups = OpenGroup.ROWS.in(source);
+        this.branches = Branch.ROWS.in(source);
+        this.otherReplies = otherReplies;
+    }
+
+    public static TccGroups of(Wallets state) {
+        return state.part(TccGroups.class);
+    }
+
+    /** The sequence at which an open group has taken this id, or 0. */
+    public long begun(Id128 source, Id128 id) {
+        return groups.count() == 0
+                ? 0
+                : group(new OpenGroup.Id(source, id)).map(OpenGroup::begunAt).orElse(0L);
+    }
+
+    /** The event for a reply that belongs to no group here; empty if nothing waits for it. */
+    Optional<WalletEvent> otherReply(HearBranch reply) {
+        return otherReplies.apply(reply);
+    }
+
+    /** A group that is coordinated here and has not ended. */
+    public Optional<OpenGroup> group(OpenGroup.Id id) {
+        return groups.find(id);
+    }
+
+    void keep(OpenGroup group) {
+        groups.put(group);
+    }
+
+    void end(OpenGroup.Id id) {
+        groups.remove(id);
+    }
+
+    /** The branch of a group here: reserved, or cancelled before it was tried. */
+    public Optional<Branch> branch(OpenGroup.Id id) {
+        return branches.find(id);
+    }
+
+    public void keep(Branch branch) {
+        branches.put(branch);
+    }
+
+    public void forget(OpenGroup.Id id) {
+        if (branches.contains(id)) {
+            branches.remove(id);
+        }
+    }
+
+    /** Forgets that a branch was cancelled before it was tried, if it was. */
+    void forgetCancelled(OpenGroup.Id id) {
+        branch(id).filter(Branch::isCancelled).ifPresent(branch -> forget(id));
+    }
+}
