@@ -11,7 +11,7 @@ import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
-import io.windlass.server.it.Client;
+import io.windlass.server.it.harness.Client;
 import io.windlass.server.settings.SettingsReader;
 import io.windlass.server.systems.Features;
 import java.io.IOException;

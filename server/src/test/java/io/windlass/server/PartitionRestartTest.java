@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
-import io.windlass.server.it.Bodies;
-import io.windlass.server.it.Client;
-import io.windlass.server.it.Got;
+import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

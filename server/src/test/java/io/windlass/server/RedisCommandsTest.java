@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.protocol.RespCommand;
-import io.windlass.server.it.ManualPages;
+import io.windlass.server.it.harness.ManualPages;
 import io.windlass.server.systems.Features;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.windlass.server.chaos;
 
 import io.windlass.server.chaos.Finding.Kind;
-import io.windlass.server.it.Got;
+import io.windlass.server.it.harness.Got;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.windlass.server.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.windlass.server.it.Got;
+import io.windlass.server.it.harness.Got;
 import java.net.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.HashMap;

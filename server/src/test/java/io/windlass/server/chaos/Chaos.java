@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.windlass.base.client.Await;
 import io.windlass.server.chaos.Finding.Kind;
-import io.windlass.server.it.Bodies;
-import io.windlass.server.it.Client;
-import io.windlass.server.it.Got;
-import io.windlass.server.it.Launch;
-import io.windlass.server.it.RunningServer;
+import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

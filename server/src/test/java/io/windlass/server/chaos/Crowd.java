@@ -1,8 +1,8 @@
 package io.windlass.server.chaos;
 
-import io.windlass.server.it.Bodies;
-import io.windlass.server.it.Client;
-import io.windlass.server.it.Got;
+import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

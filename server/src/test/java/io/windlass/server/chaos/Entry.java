@@ -1,6 +1,6 @@
 package io.windlass.server.chaos;
 
-import io.windlass.server.it.Got;
+import io.windlass.server.it.harness.Got;
 
 /** An order and its first answer. */
 record Entry(Order order, Got answer) {

@@ -1,9 +1,9 @@
 package io.windlass.server.chaos;
 
 import io.vertx.core.Vertx;
-import io.windlass.server.it.Bodies;
-import io.windlass.server.it.Client;
-import io.windlass.server.it.Got;
+import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

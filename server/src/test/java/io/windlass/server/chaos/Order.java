@@ -1,6 +1,6 @@
 package io.windlass.server.chaos;
 
-import io.windlass.server.it.Bodies;
+import io.windlass.server.it.harness.Bodies;
 import java.math.BigDecimal;
 
 /** One transfer that a client requests; amounts are in cents. */

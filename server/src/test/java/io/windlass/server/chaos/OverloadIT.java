@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.server.it.Client;
-import io.windlass.server.it.Got;
-import io.windlass.server.it.Launch;
-import io.windlass.server.it.RunningServer;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.windlass.server.chaos;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.windlass.server.it.Bodies;
-import io.windlass.server.it.Client;
-import io.windlass.server.it.Got;
+import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
 import java.net.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.windlass.server.chaos;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.windlass.server.it.Client;
-import io.windlass.server.it.Got;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -11,8 +11,8 @@ import io.windlass.edge.client.Account;
 import io.windlass.edge.client.Client;
 import io.windlass.edge.client.ClientException;
 import io.windlass.edge.client.ClientOptions;
-import io.windlass.server.it.Bodies;
-import io.windlass.server.it.Got;
+import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Got;
 import java.io.IOException;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
@@ -36,12 +36,12 @@ final class Teller implements AutoCloseable {
     private static final int UUID_CHARS = 36;
 
     private final Context loop;
-    private final io.windlass.server.it.Client http;
+    private final io.windlass.server.it.harness.Client http;
     private final Client client;
     private final Map<String, Account> accounts = new HashMap<>();
 
     /** Connects and asks for the handles of the accounts. */
-    Teller(Vertx vertx, io.windlass.server.it.Client http, List<String> names) {
+    Teller(Vertx vertx, io.windlass.server.it.harness.Client http, List<String> names) {
         this.loop = vertx.getOrCreateContext();
         this.http = http;
         int port = Integer.parseInt(http.get("/v1/info").expect(200).at("/binary_port"));

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.kernel.ports.Disk;
-import io.windlass.server.it.Project;
+import io.windlass.server.it.harness.Project;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsReader;

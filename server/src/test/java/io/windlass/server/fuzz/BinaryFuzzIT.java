@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.BinaryClient;
 import io.windlass.base.client.BinaryClient.Frame;
-import io.windlass.server.it.Launch;
-import io.windlass.server.it.Purse;
-import io.windlass.server.it.RunningServer;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
+import io.windlass.server.it.wallet.Purse;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.RawClient;
-import io.windlass.server.it.Launch;
-import io.windlass.server.it.RunningServer;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
 import io.windlass.server.systems.Features;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

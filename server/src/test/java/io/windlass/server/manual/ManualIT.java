@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.windlass.server.it.ManualPages;
-import io.windlass.server.it.Session;
-import io.windlass.server.it.Workplace;
+import io.windlass.server.it.harness.ManualPages;
+import io.windlass.server.it.harness.Session;
+import io.windlass.server.it.harness.Workplace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.server.it.ManualPages;
-import io.windlass.server.it.Project;
-import io.windlass.server.it.Session;
+import io.windlass.server.it.harness.ManualPages;
+import io.windlass.server.it.harness.Project;
+import io.windlass.server.it.harness.Session;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

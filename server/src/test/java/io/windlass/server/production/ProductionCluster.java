@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.FreePort;
 import io.windlass.edge.access.KeySecret;
-import io.windlass.server.it.Client;
-import io.windlass.server.it.Launch;
-import io.windlass.server.it.RunningServer;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,7 +3,7 @@ package io.windlass.server.released;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
-import io.windlass.server.it.Client;
+import io.windlass.server.it.harness.Client;
 import io.windlass.server.production.MainFlow;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.windlass.server.released;
 
-import io.windlass.server.it.Project;
+import io.windlass.server.it.harness.Project;
 import io.windlass.server.production.Commands;
 import java.io.IOException;
 import java.nio.file.Files;

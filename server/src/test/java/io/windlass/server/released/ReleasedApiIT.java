@@ -3,8 +3,8 @@ package io.windlass.server.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.windlass.server.it.Launch;
-import io.windlass.server.it.RunningServer;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

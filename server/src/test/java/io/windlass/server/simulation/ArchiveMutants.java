@@ -8,6 +8,8 @@ import io.windlass.kernel.ports.DiskFile;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.kernel.simulation.SimulatedDraft;
+import io.windlass.server.simulation.harness.Lending;
+import io.windlass.server.simulation.harness.WrappedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

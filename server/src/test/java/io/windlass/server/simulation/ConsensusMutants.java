@@ -5,6 +5,7 @@ import io.windlass.kernel.ports.DelegatingConsensus;
 import io.windlass.kernel.ports.DelegatingListener;
 import io.windlass.kernel.ports.FrameLocation;
 import io.windlass.kernel.ports.StartPoint;
+import io.windlass.server.simulation.harness.Lending;
 import java.util.function.UnaryOperator;
 
 /** Planted bugs in the consensus layer. */

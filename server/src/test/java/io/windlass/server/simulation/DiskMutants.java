@@ -3,6 +3,8 @@ package io.windlass.server.simulation;
 import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.DiskFile;
 import io.windlass.kernel.simulation.SimulatedDisk;
+import io.windlass.server.simulation.harness.Lending;
+import io.windlass.server.simulation.harness.WrappedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -101,7 +103,7 @@ final class DiskMutants {
                     private boolean damaged;
 
                     @Override
-                    DiskFile wrap(String path, DiskFile file) throws IOException {
+                    public DiskFile wrap(String path, DiskFile file) throws IOException {
                         boolean isHint = path.endsWith("commit-hint");
                         List<String> logs =
                                 disk.list("partitions/1").stream()
@@ -132,7 +134,7 @@ final class DiskMutants {
             public Disk disk(SimulatedDisk disk) {
                 return new WrappedDisk(disk) {
                     @Override
-                    DiskFile wrap(String path, DiskFile file) {
+                    public DiskFile wrap(String path, DiskFile file) {
                         return wrapping.of(file);
                     }
                 };

@@ -1,5 +1,6 @@
 package io.windlass.server.simulation;
 
+import io.windlass.server.simulation.harness.SourceMutant;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

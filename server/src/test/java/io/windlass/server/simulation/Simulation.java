@@ -1,5 +1,24 @@
 package io.windlass.server.simulation;
 
+import io.windlass.server.simulation.harness.Chance;
+import io.windlass.server.simulation.harness.Client;
+import io.windlass.server.simulation.harness.Drawn;
+import io.windlass.server.simulation.harness.Faults;
+import io.windlass.server.simulation.harness.Lending;
+import io.windlass.server.simulation.harness.Neighbours;
+import io.windlass.server.simulation.harness.NodeUnderTest;
+import io.windlass.server.simulation.harness.Result;
+import io.windlass.server.simulation.harness.Scheduler;
+import io.windlass.server.simulation.harness.SharedChanges;
+import io.windlass.server.simulation.harness.Trace;
+import io.windlass.server.simulation.harness.Violation;
+import io.windlass.server.simulation.wallet.Answers;
+import io.windlass.server.simulation.wallet.Crossings;
+import io.windlass.server.simulation.wallet.Habits;
+import io.windlass.server.simulation.wallet.Handles;
+import io.windlass.server.simulation.wallet.Ledger;
+import io.windlass.server.simulation.wallet.Names;
+import io.windlass.server.simulation.wallet.Settlement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,6 +3,9 @@ package io.windlass.server.simulation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.windlass.server.simulation.harness.Lending;
+import io.windlass.server.simulation.harness.Result;
+import io.windlass.server.simulation.wallet.FeatureMutants;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;

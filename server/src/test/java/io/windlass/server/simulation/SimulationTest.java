@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.server.simulation.harness.Lending;
+import io.windlass.server.simulation.harness.Result;
+import io.windlass.server.simulation.harness.SeedRuns;
 import java.util.Optional;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;

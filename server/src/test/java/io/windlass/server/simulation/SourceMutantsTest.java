@@ -1,5 +1,7 @@
 package io.windlass.server.simulation;
 
+import io.windlass.server.simulation.harness.Lending;
+import io.windlass.server.simulation.harness.SourceMutant;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +12,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Planted bugs in the path of packed commands; a few seeds must find each of them. */
-class SourceMutantsTest {
+public class SourceMutantsTest {
     private static final int SEEDS_MAX = 200;
     private static final String KERNEL = "verticles/kernel/src/main/java/io/windlass/kernel/";
     private static final String RUN = KERNEL + "partition/PackedRun.java";

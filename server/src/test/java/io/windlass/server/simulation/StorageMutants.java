@@ -13,6 +13,8 @@ import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.kernel.simulation.SimulatedDisk.Content;
 import io.windlass.kernel.snapshot.ForgedManifest;
 import io.windlass.kernel.table.RowType;
+import io.windlass.server.simulation.harness.Lending;
+import io.windlass.server.simulation.harness.WrappedDisk;
 import io.windlass.server.systems.Features;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -87,7 +89,7 @@ final class StorageMutants {
                 disk ->
                         new WrappedDisk(disk) {
                             @Override
-                            DiskFile wrap(String path, DiskFile file) {
+                            public DiskFile wrap(String path, DiskFile file) {
                                 return new UncheckedFile(file, disk, path);
                             }
                         });

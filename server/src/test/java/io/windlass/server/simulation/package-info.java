@@ -22,11 +22,11 @@
  * accounts in all partitions, striped ones among them. At the end, when nothing is on its way,
  * Settlement looks whether the partitions agree and whether rows are left of what has ended.
  *
- * <p>{@link io.windlass.server.simulation.HotelSimulation} lets guests of a hotel pay from the
- * wallet under the same accidents, and {@link io.windlass.server.simulation.QueueSimulation} lets
- * producers send messages while others read them. {@link
- * io.windlass.server.simulation.PaymentSimulation} has people pay by card at a provider whose
- * messages are lost, doubled and late.
+ * <p>{@link io.windlass.server.simulation.hotel.HotelSimulation} lets guests of a hotel pay from
+ * the wallet under the same accidents, and {@link
+ * io.windlass.server.simulation.queue.QueueSimulation} lets producers send messages while others
+ * read them. {@link io.windlass.server.simulation.payment.PaymentSimulation} has people pay by card
+ * at a provider whose messages are lost, doubled and late.
  *
  * <p>Damage has to be named with its file, which is then put back as from a backup, or the node
  * comes up right. Evidence says which damage a node alone cannot tell from a torn tail.

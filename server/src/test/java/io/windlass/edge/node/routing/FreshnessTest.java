@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.base.client.BinaryClient;
-import io.windlass.server.it.Bodies;
-import io.windlass.server.it.Client;
-import io.windlass.server.it.Got;
+import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

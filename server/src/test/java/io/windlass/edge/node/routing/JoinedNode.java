@@ -39,7 +39,7 @@ import io.windlass.kernel.partition.PartitionObserver;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.raft.RaftSettings;
-import io.windlass.server.it.Client;
+import io.windlass.server.it.harness.Client;
 import io.windlass.server.systems.Features;
 import java.io.IOException;
 import java.net.URI;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
-import io.windlass.server.it.Bodies;
-import io.windlass.server.it.Got;
-import io.windlass.server.it.Purse;
-import io.windlass.server.it.Purse.Order;
+import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Got;
+import io.windlass.server.it.wallet.Purse;
+import io.windlass.server.it.wallet.Purse.Order;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.windlass.edge.node.routing;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
-import io.windlass.server.it.Client;
-import io.windlass.server.it.Got;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package io.windlass.server.chaos.cluster;
 
 import io.windlass.server.chaos.Tmpfs;
-import io.windlass.server.it.Cluster;
-import io.windlass.server.it.Tracer;
+import io.windlass.server.it.harness.Cluster;
+import io.windlass.server.it.harness.Tracer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.windlass.server.chaos.cluster;
 
 import io.windlass.server.chaos.Order;
-import io.windlass.server.it.Bodies;
+import io.windlass.server.it.harness.Bodies;
 import java.util.Optional;
 import java.util.Random;
 

@@ -2,9 +2,9 @@ package io.windlass.server.chaos.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.base.client.Await;
-import io.windlass.server.it.Client;
-import io.windlass.server.it.Cluster;
-import io.windlass.server.it.Got;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Cluster;
+import io.windlass.server.it.harness.Got;
 import java.util.List;
 import org.awaitility.core.ConditionTimeoutException;
 

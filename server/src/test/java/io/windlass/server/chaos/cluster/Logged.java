@@ -1,6 +1,6 @@
 package io.windlass.server.chaos.cluster;
 
-import io.windlass.server.simulation.LogModel;
+import io.windlass.server.simulation.wallet.LogModel;
 
 /**
  * The outcome of an order in a node's log.

@@ -3,7 +3,7 @@ package io.windlass.server.chaos.cluster;
 import io.windlass.kernel.log.FrameGate;
 import io.windlass.kernel.log.LogFrameHeader;
 import io.windlass.kernel.ports.Consensus.Proposal;
-import io.windlass.server.simulation.LogModel;
+import io.windlass.server.simulation.wallet.LogModel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

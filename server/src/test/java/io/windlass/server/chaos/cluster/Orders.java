@@ -2,8 +2,8 @@ package io.windlass.server.chaos.cluster;
 
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.server.chaos.Order;
-import io.windlass.server.it.Bodies;
-import io.windlass.server.it.Client;
+import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Client;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;

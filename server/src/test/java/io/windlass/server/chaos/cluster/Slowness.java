@@ -1,7 +1,7 @@
 package io.windlass.server.chaos.cluster;
 
 import io.windlass.server.chaos.cluster.Relay.Pair;
-import io.windlass.server.it.Cluster;
+import io.windlass.server.it.harness.Cluster;
 import java.util.List;
 import java.util.Random;
 

@@ -3,8 +3,8 @@ package io.windlass.server.chaos.cluster;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.base.client.Await;
-import io.windlass.server.it.Cluster;
-import io.windlass.server.it.Tracer;
+import io.windlass.server.it.harness.Cluster;
+import io.windlass.server.it.harness.Tracer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;

@@ -1,8 +1,8 @@
 package io.windlass.server.chaos.cluster;
 
 import io.windlass.server.chaos.Order;
-import io.windlass.server.it.Client;
-import io.windlass.server.it.Got;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

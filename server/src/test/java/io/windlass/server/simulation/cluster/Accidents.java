@@ -2,12 +2,12 @@ package io.windlass.server.simulation.cluster;
 
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.kernel.simulation.SimulatedDisk.Operation;
-import io.windlass.server.simulation.Chance;
-import io.windlass.server.simulation.Drawn;
-import io.windlass.server.simulation.NodeUnderTest;
-import io.windlass.server.simulation.Scheduler;
-import io.windlass.server.simulation.Trace;
 import io.windlass.server.simulation.cluster.Way.Cut;
+import io.windlass.server.simulation.harness.Chance;
+import io.windlass.server.simulation.harness.Drawn;
+import io.windlass.server.simulation.harness.NodeUnderTest;
+import io.windlass.server.simulation.harness.Scheduler;
+import io.windlass.server.simulation.harness.Trace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

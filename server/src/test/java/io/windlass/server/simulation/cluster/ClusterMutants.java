@@ -1,6 +1,6 @@
 package io.windlass.server.simulation.cluster;
 
-import io.windlass.server.simulation.SourceMutant;
+import io.windlass.server.simulation.harness.SourceMutant;
 import java.util.List;
 
 /** Planted replication bugs, each in the class that is meant to prevent it. */

@@ -1,6 +1,6 @@
 package io.windlass.server.simulation.cluster;
 
-import io.windlass.server.simulation.Lending;
+import io.windlass.server.simulation.harness.Lending;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongFunction;

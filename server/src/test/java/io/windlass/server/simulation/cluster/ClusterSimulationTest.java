@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.feature.contract.SeedCount;
 import io.windlass.kernel.feature.contract.Seeds;
-import io.windlass.server.simulation.Lending;
-import io.windlass.server.simulation.Result;
-import io.windlass.server.simulation.SeedRuns;
+import io.windlass.server.simulation.harness.Lending;
+import io.windlass.server.simulation.harness.Result;
+import io.windlass.server.simulation.harness.SeedRuns;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,9 +1,9 @@
 package io.windlass.server.simulation.cluster;
 
 import io.windlass.kernel.ports.ReplicaLink;
-import io.windlass.server.simulation.Chance;
-import io.windlass.server.simulation.NodeUnderTest;
-import io.windlass.server.simulation.Scheduler;
+import io.windlass.server.simulation.harness.Chance;
+import io.windlass.server.simulation.harness.NodeUnderTest;
+import io.windlass.server.simulation.harness.Scheduler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

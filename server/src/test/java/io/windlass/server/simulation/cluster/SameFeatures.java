@@ -5,7 +5,7 @@ import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.simulation.SimulatedDisk;
-import io.windlass.server.simulation.Lending;
+import io.windlass.server.simulation.harness.Lending;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package io.windlass.server.simulation.cluster;
 
 import io.windlass.features.payment.PaymentRun;
-import io.windlass.server.simulation.Lending;
-import io.windlass.server.simulation.Result;
-import io.windlass.server.simulation.SeedRuns;
 import io.windlass.server.simulation.Simulation;
+import io.windlass.server.simulation.harness.Lending;
+import io.windlass.server.simulation.harness.Result;
+import io.windlass.server.simulation.harness.SeedRuns;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,8 +1,8 @@
 package io.windlass.server.simulation.cluster;
 
-import io.windlass.server.simulation.Chance;
-import io.windlass.server.simulation.Pace;
-import io.windlass.server.simulation.Scheduler;
+import io.windlass.server.simulation.harness.Chance;
+import io.windlass.server.simulation.harness.Pace;
+import io.windlass.server.simulation.harness.Scheduler;
 import java.util.ArrayDeque;
 
 /**

@@ -1,0 +1,50 @@
+package io.windlass.server.it.friends;
+
+import io.windlass.base.client.Await;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Cluster;
+import io.windlass.server.it.harness.Got;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Friends walk through a town, each connected to one of three nodes, and one of these is killed.
+ */
+class WalkingFriendsIT {
+    private static final int USERS = 12;
+    private static final int ROUNDS = 20;
+    private static final long SEED = 24;
+
+    @TempDir private Path directory;
+
+    @Test
+    void everyPhoneShowsTheFriendsWhoAreNearAndNobodyElse() throws Exception {
+        try (Cluster cluster = new Cluster(directory)) {
+            cluster.set("WINDLASS_GROUPS_LIVE_PARTITIONS", "3");
+            cluster.run("start");
+            Streets streets = new Streets(USERS, SEED);
+            streets.befriend(cluster.client(1));
+            for (int node : cluster.nodes()) {
+                streets.connect(cluster.client(node), node - 1, cluster.nodes().size());
+            }
+            streets.walk(ROUNDS);
+            // when
+            cluster.run("kill", "2");
+            streets.connect(cluster.client(3), 1, cluster.nodes().size());
+            // then
+            streets.walk(ROUNDS);
+            // when
+            cluster.run("restart", "2");
+            // then it gets where they were meanwhile
+            int locations = locations(cluster.client(1));
+            Await.until(() -> locations(cluster.client(2)), copied -> copied >= locations);
+        }
+    }
+
+    /** The number of locations of a user that a node has. */
+    private static int locations(Client node) {
+        Got got = node.get("/v1/users/walker-0/locations?consistency=eventual").expect(200);
+        return got.json().get("features").size();
+    }
+}

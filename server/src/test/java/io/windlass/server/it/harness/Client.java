@@ -1,0 +1,117 @@
+package io.windlass.server.it.harness;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Speaks HTTP/1.1 to one server.
+ *
+ * @param base its address
+ * @param http carries the requests, and decides which certificates are trusted
+ * @param key the API key of every request; empty for none
+ */
+public record Client(URI base, HttpClient http, String key) {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    /** A client without TLS and without a key. */
+    public Client(URI base) {
+        this(base, HTTP, "");
+    }
+
+    /** Sends a request with the given HTTP client and reads the whole answer. */
+    public static Got send(HttpClient http, HttpRequest request)
+            throws IOException, InterruptedException {
+        try {
+            return Got.of(http.send(request, BodyHandlers.ofInputStream()));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** Sends GET; a server that does not answer is a failure of the test. */
+    public Got get(String path) {
+        return mustSend(request(path).GET().build());
+    }
+
+    /** Sends PUT with a JSON body. */
+    public Got put(String path, String body) {
+        return mustSend(json(path, "PUT", body));
+    }
+
+    /** Sends POST with a JSON body. */
+    public Got post(String path, String body) {
+        return mustSend(json(path, "POST", body));
+    }
+
+    /** Sends POST with a JSON body and a header. */
+    public Got post(String path, String body, String header, String value) {
+        HttpRequest plain = json(path, "POST", body);
+        return mustSend(
+                HttpRequest.newBuilder(plain, (name, old) -> true).header(header, value).build());
+    }
+
+    /** Sends DELETE. */
+    public Got delete(String path) {
+        return mustSend(request(path).DELETE().build());
+    }
+
+    /** Sends any method with a body of any type. */
+    public Got send(String method, String path, String type, String body) {
+        return mustSend(
+                request(path)
+                        .header("Content-Type", type)
+                        .method(method, HttpRequest.BodyPublishers.ofString(body))
+                        .build());
+    }
+
+    /** Sends POST; the server may die before it answers. */
+    public Got tryPost(String path, String body) throws IOException {
+        try {
+            return send(http, json(path, "POST", body));
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** Sends POST and does not wait. */
+    public CompletableFuture<Got> startPost(String path, String body) {
+        return start(json(path, "POST", body));
+    }
+
+    /** Sends GET with a header and does not wait. */
+    public CompletableFuture<Got> startGet(String path, String header, String value) {
+        return start(request(path).header(header, value).GET().build());
+    }
+
+    private CompletableFuture<Got> start(HttpRequest request) {
+        return http.sendAsync(request, BodyHandlers.ofInputStream()).thenApply(Got::of);
+    }
+
+    private Got mustSend(HttpRequest request) {
+        try {
+            return send(http, request);
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(request + " got no answer", e);
+        }
+    }
+
+    private HttpRequest json(String path, String method, String body) {
+        return request(path)
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build();
+    }
+
+    private HttpRequest.Builder request(String path) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(base.resolve(path)).timeout(PATIENCE);
+        return key.isEmpty() ? request : request.header("Authorization", "Bearer " + key);
+    }
+}

@@ -1,0 +1,157 @@
+package io.windlass.server.it.harness;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A directory that looks like the project's, for the commands of one page. Its node or cluster has
+ * data and ports of its own: the ports that the page names are replaced in commands and outputs.
+ */
+public final class Workplace implements AutoCloseable {
+    private static final String HTTP = "8080";
+    private static final String BINARY = "7070";
+    private static final String REDIS = "6379";
+    private static final String KAFKA = "9092";
+
+    /** Ports of a mail server, an exporter, Prometheus and Alertmanager. */
+    private static final List<String> MONITORING = List.of("2525", "9110", "9190", "9193");
+
+    private static final String RUN = "scripts/run";
+    private static final List<String> FOLDERS = List.of("conf", "scripts", "server");
+    private static final int NODES = 3;
+    private static final int FIRST_NODE = 8081;
+    private static final Pattern PROGRAM =
+            Pattern.compile("```java\n(.*?class (\\w+) .*?)```", Pattern.DOTALL);
+
+    private final Path project;
+    private final Path data;
+    private final Cluster cluster;
+    private final Map<String, String> ports = new HashMap<>();
+    private final Shell shell;
+    private final List<Process> background = new ArrayList<>();
+    private Optional<RunningServer> node = Optional.empty();
+    private boolean hasCluster;
+
+    /** Creates an empty workplace. */
+    public Workplace(Path directory) throws IOException {
+        this.project = Files.createDirectory(directory.resolve("project"));
+        this.data = directory.resolve("data");
+        this.cluster = new Cluster(directory.resolve("cluster"));
+        this.shell = new Shell(project, directory.resolve("errors"), this::environment);
+        for (String port : List.of(HTTP, BINARY, REDIS, KAFKA)) {
+            ports.put(port, Integer.toString(Launch.freePort()));
+        }
+        for (String port : MONITORING) {
+            ports.put(port, Integer.toString(Launch.freePort()));
+        }
+        for (int i = 0; i < NODES; i++) {
+            ports.put(Integer.toString(FIRST_NODE + i), Integer.toString(cluster.base() + i));
+        }
+        for (String folder : FOLDERS) {
+            Files.createSymbolicLink(project.resolve(folder), Project.root().resolve(folder));
+        }
+    }
+
+    /** Whether commands with {@code curl --json} can be run here. */
+    public boolean hasCurl() throws InterruptedException {
+        return shell.hasCurl();
+    }
+
+    /** Saves each Java program of a page as a file. */
+    public void savePrograms(String page) throws IOException {
+        Matcher program = PROGRAM.matcher(page);
+        while (program.find()) {
+            Files.writeString(
+                    project.resolve(program.group(2) + ".java"), withOwnPorts(program.group(1)));
+        }
+    }
+
+    /** Runs a command; returns what it prints to standard output, with the ports of the page. */
+    public String run(String command) throws Exception {
+        if (command.startsWith("pkill ")) {
+            node.orElseThrow().kill();
+            return "";
+        }
+        if (command.startsWith(RUN) && !command.contains("--new-key")) {
+            return start(command);
+        }
+        if (command.endsWith(" &")) {
+            String program = withOwnPorts(command.substring(0, command.length() - 1));
+            background.add(shell.prepare("exec " + program).start());
+            return "";
+        }
+        hasCluster |= command.startsWith("scripts/cluster start");
+        if (node.isEmpty() && !hasCluster) {
+            start(RUN);
+        }
+        Shell.Printed printed = shell.run(withOwnPorts(command));
+        // A curl that asks several nodes exits with the code of the last, which may be dead.
+        if (!command.contains("808[")) {
+            assertEquals(0, printed.code(), () -> command + " failed:\n" + shell.errorText());
+        }
+        return withPortsOfThePage(printed.output());
+    }
+
+    @Override
+    public void close() throws IOException {
+        background.forEach(process -> process.destroyForcibly().onExit().join());
+        node.ifPresent(RunningServer::close);
+        if (hasCluster) {
+            cluster.close();
+        }
+        cluster.releasePorts();
+        for (String folder : FOLDERS) {
+            Files.delete(project.resolve(folder));
+        }
+    }
+
+    private String start(String command) throws IOException {
+        node.ifPresent(RunningServer::terminate);
+        ProcessBuilder builder = shell.prepare("exec " + withOwnPorts(command));
+        RunningServer started = new RunningServer(builder.start());
+        node = Optional.of(started);
+        return withPortsOfThePage("ready " + started.awaitReady().client().base());
+    }
+
+    /** Makes the scripts use this build's program and leave the project's data alone. */
+    private void environment(Map<String, String> variables) {
+        cluster.environment(variables);
+        String java = Path.of(System.getProperty("java.home"), "bin").toString();
+        variables.merge("PATH", java, (path, own) -> own + File.pathSeparator + path);
+        variables.put("BUILT_TARGET", Program.target());
+        variables.put("WINDLASS_DATA_DIR", data.toString());
+        variables.put("WINDLASS_HTTP_PORT", ports.get(HTTP));
+        variables.put("WINDLASS_BINARY_PORT", ports.get(BINARY));
+    }
+
+    private String withOwnPorts(String text) {
+        String all = "[" + cluster.base() + "-" + (cluster.base() + NODES - 1) + "]";
+        String replaced =
+                text.replace("808[1-3]", all)
+                        .replace("localhost", "127.0.0.1")
+                        .replace("target-run", Program.target());
+        for (Map.Entry<String, String> port : ports.entrySet()) {
+            replaced = replaced.replaceAll("\\b" + port.getKey() + "\\b", port.getValue());
+        }
+        return replaced;
+    }
+
+    private String withPortsOfThePage(String text) {
+        String replaced = text;
+        for (Map.Entry<String, String> port : ports.entrySet()) {
+            replaced = replaced.replaceAll("\\b" + port.getValue() + "\\b", port.getKey());
+        }
+        return replaced;
+    }
+}

@@ -1,0 +1,85 @@
+package io.windlass.server.it.leaderboard;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.base.client.Await;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.Redis;
+import io.windlass.server.it.harness.RunningServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Redis has the scores of every member, also those that changed while it was away. */
+class RedisMirrorIT {
+    private static final String BOARD = "/v1/leaderboards/chess";
+
+    @TempDir private Path directory;
+
+    @Test
+    void theSortedSetsOfRedisFollow() throws Exception {
+        int port = Launch.freePort();
+        Launch launch =
+                Launch.on(directory.resolve("node")).with("redis.server=redis://127.0.0.1:" + port);
+        try (RunningServer node = launch.startReady()) {
+            Client client = node.client();
+            client.post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
+            // given scores from before Redis was there
+            play(client, 30);
+            Process server = Redis.server(directory.resolve("redis"), port);
+            try (Redis redis = new Redis(port)) {
+                awaitSame(client, redis);
+                // when members get more, less, and none at all
+                play(client, 40);
+                Got cheat = report(client, 7, 500);
+                String since = "{\"from\":\"" + cheat.at("/position") + "\",\"reason\":\"a bot\"}";
+                client.post(BOARD + "/users/u7/revoke", since).expect(200);
+                Got first = report(client, 99, 1);
+                since = "{\"from\":\"" + first.at("/position") + "\",\"reason\":\"a bot\"}";
+                client.post(BOARD + "/users/u99/revoke", since).expect(200).has("/score", "null");
+                awaitSame(client, redis);
+            } finally {
+                server.destroyForcibly().waitFor();
+            }
+        }
+    }
+
+    private static void awaitSame(Client client, Redis redis) throws IOException {
+        List<String> expected = new ArrayList<>();
+        client.get(BOARD + "?limit=1000")
+                .json()
+                .at("/entries")
+                .forEach(one -> expected.add(one.at("/user").asText() + " " + one.at("/score")));
+        Await.untilAsserted(
+                () -> {
+                    List<String> seen = new ArrayList<>();
+                    for (String line : expected) {
+                        String user = line.substring(0, line.indexOf(' '));
+                        String score = redis.send("ZSCORE leaderboard:chess:1 " + user);
+                        seen.add(user + " " + score.substring(score.indexOf(' ') + 1));
+                    }
+                    assertEquals(expected, seen);
+                    assertEquals(":" + expected.size(), count(redis));
+                });
+    }
+
+    private static String count(Redis redis) throws IOException {
+        return redis.send("ZCARD leaderboard:chess:1");
+    }
+
+    private static void play(Client client, int players) {
+        for (int player = 0; player < players; player++) {
+            report(client, player, player % 9);
+        }
+    }
+
+    private static Got report(Client client, int player, int delta) {
+        String body = "{\"user\":\"u%d\",\"delta\":%d}".formatted(player, delta);
+        return client.post(BOARD + "/scores", body).expect(200);
+    }
+}

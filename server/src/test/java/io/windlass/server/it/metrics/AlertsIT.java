@@ -1,0 +1,115 @@
+package io.windlass.server.it.metrics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.windlass.base.client.Await;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Mail about an alert comes once, whatever becomes of the node. */
+class AlertsIT {
+    private static final int PATIENCE_SECONDS = 30;
+
+    private static final String RULES =
+            """
+            {"name": "disks", "interval": "1s", "rules": [
+              {"alert": "DiskFull", "expr": "vector(0.95) > 0.9", "labels": {"host": "db1"}}]}
+            """;
+
+    /** Fills the pieces of a group with characters of three and four bytes. */
+    private static final String LONG_TEXT = "€🔥".repeat(99_000);
+
+    private static final String LONG_GROUP =
+            "{\"rules\":[{\"alert\":\"A\",\"expr\":\"none\",\"annotations\":{\"a\":\"%s\"}}]}"
+                    .formatted(LONG_TEXT);
+
+    @TempDir private Path data;
+
+    private static String next(SmallMailServer mail) throws InterruptedException {
+        String letter = mail.letters().poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        assertNotNull(letter, "no mail came");
+        return letter;
+    }
+
+    /** A kill between a delivery and its entry in the log would repeat the mail. */
+    private static void awaitLoggedDeliveries(Client http) {
+        Await.until(
+                () -> http.get("/v1/alert-entries/0").expect(200).json().findValuesAsText("kind"),
+                kinds -> !kinds.contains("message"));
+    }
+
+    @Test
+    void aKilledNodeNeitherForgetsNorRepeatsAMail() throws Exception {
+        try (SmallMailServer mail = new SmallMailServer()) {
+            Launch launch =
+                    Launch.on(data).with("smtp.host=127.0.0.1").with("smtp.port=" + mail.port());
+            try (RunningServer server = launch.startReady()) {
+                Client http = server.client();
+                http.put("/v1/receivers/ops", "{\"email\":{\"to\":[\"ops@example.org\"]}}")
+                        .expect(200);
+                http.put("/v1/routes/all", "{\"receiver\":\"ops\",\"group_wait_seconds\":0}")
+                        .expect(200);
+                http.put("/v1/routes/none", "{\"receiver\":\"nobody\"}")
+                        .problem(400, "invalid-field", "not-executed", "never");
+                http.put("/v1/alert-rules/disks", RULES).expect(200);
+                assertTrue(next(mail).contains("Subject: [FIRING:1] DiskFull"));
+                http.get("/api/v2/alerts").expect(200).has("/0/labels/host", "db1");
+                awaitLoggedDeliveries(http);
+                http.put("/v1/alert-rules/long", LONG_GROUP).expect(200);
+                server.kill();
+            }
+            try (RunningServer server = launch.startReady()) {
+                Client http = server.client();
+                http.get("/api/v1/alerts").expect(200).has("/data/alerts/0/state", "firing");
+                http.get("/v1/alert-rules/long").has("/groups/0/rules/0/annotations/a", LONG_TEXT);
+                http.delete("/v1/alert-rules/disks").expect(200);
+                assertTrue(next(mail).contains("Subject: [RESOLVED] DiskFull"));
+                assertEquals(0, mail.letters().size());
+            }
+        }
+    }
+
+    @Test
+    void webhooksAreToldOfAnAlert() throws Exception {
+        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        HttpServer hooks =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        hooks.createContext(
+                "/",
+                exchange -> {
+                    byte[] body = exchange.getRequestBody().readAllBytes();
+                    exchange.sendResponseHeaders(204, -1);
+                    exchange.close();
+                    heard.add(new String(body, StandardCharsets.UTF_8));
+                });
+        hooks.start();
+        try (RunningServer server = Launch.on(data).startReady()) {
+            Client http = server.client();
+            String url = "http://127.0.0.1:" + hooks.getAddress().getPort();
+            http.put("/v1/webhooks/w1", "{\"url\":\"" + url + "\",\"events\":[\"alert.*\"]}")
+                    .expect(201);
+            http.put("/v1/alert-rules/disks", RULES).expect(200);
+            String first = heard.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            assertTrue(first.contains("\"type\":\"alert.firing\""), first);
+            assertTrue(first.contains("\"host\":\"db1\""), first);
+            http.delete("/v1/alert-rules/disks").expect(200);
+            String second = heard.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            assertTrue(second.contains("\"type\":\"alert.resolved\""), second);
+        } finally {
+            hooks.stop(0);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.windlass.server.it.metrics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.base.client.Await;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Cluster;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three nodes scrape a target once and send a mail once, whichever of them is killed. */
+class MetricsClusterIT {
+    private static final int PATIENCE_SECONDS = 60;
+
+    private static final int METRICS = 3_001;
+    private static final String RULES =
+            """
+            {"name": "shop", "interval": "1s", "rules": [
+              {"alert": "Visited", "expr": "visits_total > 0"}]}
+            """;
+
+    /** The page counts its visits: as many as there are samples if each is scraped once. */
+    private static final String MISSED =
+            "max_over_time(visits_total[1h]) - min_over_time(visits_total[1h]) + 1"
+                    + " - count_over_time(visits_total[1h])";
+
+    @TempDir private Path directory;
+
+    private final Set<String> seen = new HashSet<>();
+
+    /** The subject of the next mail; a repetition, which its id tells, is no other one. */
+    private String next(SmallMailServer mail) throws InterruptedException {
+        String letter;
+        do {
+            letter = mail.letters().poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            assertNotNull(letter, "no mail came");
+        } while (!seen.add(header(letter, "X-Message-Id")));
+        return header(letter, "Subject");
+    }
+
+    private static String header(String letter, String name) {
+        return letter.lines().filter(line -> line.startsWith(name + ": ")).findFirst().orElse("");
+    }
+
+    /** All samples up to a time, as a node has them. */
+    private static JsonNode past(Cluster cluster, int node, String seconds) {
+        String query = URLEncoder.encode("visits_total[1h]", StandardCharsets.UTF_8);
+        return cluster.client(node)
+                .get("/api/v1/query?query=" + query + "&time=" + seconds)
+                .expect(200)
+                .json();
+    }
+
+    /** Samples that a killed node sent to one node alone reach the others when it is back. */
+    private static void awaitSamePast(Cluster cluster, String seconds) {
+        Await.until(
+                () -> cluster.nodes().stream().map(node -> past(cluster, node, seconds)).toList(),
+                pasts -> pasts.stream().distinct().count() == 1);
+    }
+
+    /** A node that has just taken over the lead has not scraped yet. */
+    private static void awaitHealthyTarget(Client node) {
+        Await.untilAsserted(
+                () -> node.get("/api/v1/targets").has("/data/activeTargets/1/health", "up"));
+    }
+
+    @Test
+    void aKilledNodeIsMissedByNobody() throws Exception {
+        try (ScrapedTarget target = new ScrapedTarget();
+                SmallMailServer mail = new SmallMailServer();
+                Cluster cluster = new Cluster(directory)) {
+            cluster.set("WINDLASS_SMTP_HOST", "127.0.0.1");
+            cluster.set("WINDLASS_SMTP_PORT", "" + mail.port());
+            cluster.run("start");
+            // given a target and a rule, each put at another node
+            watch(cluster, target);
+            assertEquals("Subject: [FIRING:1] Visited", next(mail));
+            for (int node : cluster.nodes()) {
+                MetricsIT.await(cluster.client(node), "visits_total > 2");
+            }
+            readsWhatAnyNodeWrote(cluster);
+            // when the node that scrapes is killed
+            int first = cluster.leader(1, METRICS);
+            cluster.run("kill", "" + first);
+            List<Integer> left = cluster.nodes().stream().filter(node -> node != first).toList();
+            Client one = cluster.client(left.get(0));
+            double before = MetricsIT.await(one, "max_over_time(visits_total[1h])");
+            // then another one goes on
+            MetricsIT.await(one, "visits_total > 3 + " + before);
+            assertTrue(MetricsIT.await(one, MISSED) <= 2, "a target is scraped twice");
+            awaitHealthyTarget(one);
+            // and the node that comes back has what it missed
+            cluster.run("restart", "" + first);
+            MetricsIT.await(cluster.client(first), "visits_total > 3 + " + before);
+            String time =
+                    MetricsIT.ask(one, "timestamp(visits_total) - 2").at("/0/value/1").asText();
+            awaitSamePast(cluster, time);
+            // and the mail about the end is the only other one
+            cluster.client(first).delete("/v1/alert-rules/shop").expect(200);
+            assertEquals("Subject: [RESOLVED] Visited", next(mail));
+        }
+    }
+
+    private static void readsWhatAnyNodeWrote(Cluster cluster) {
+        String path = "/v1/alert-rules/quiet";
+        String rules = RULES.replace("shop", "quiet").replace("> 0", "< 0");
+        for (int i = 0; i < 45; i++) {
+            cluster.client(1 + i % 3).put(path, rules).expect(200);
+            cluster.client(1 + (i + 1) % 3).delete(path).expect(200);
+            cluster.client(1 + (i + 2) % 3).get(path).expect(404);
+        }
+    }
+
+    private static void watch(Cluster cluster, ScrapedTarget target) throws IOException {
+        cluster.client(1)
+                .put("/v1/receivers/ops", "{\"email\":{\"to\":[\"ops@example.org\"]}}")
+                .expect(200);
+        cluster.client(1)
+                .put("/v1/routes/all", "{\"receiver\":\"ops\",\"group_wait_seconds\":0}")
+                .expect(200);
+        cluster.client(2).put("/v1/alert-rules/shop", RULES).expect(200);
+        cluster.client(3)
+                .put(
+                        "/v1/scrapes/shop",
+                        "{\"targets\":[\"%s\"],\"interval_seconds\":1}".formatted(target.address()))
+                .expect(200);
+    }
+}

@@ -1,0 +1,50 @@
+package io.windlass.server.it.metrics;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A scrape target whose {@code visits_total} counts its scrapes. */
+final class ScrapedTarget implements AutoCloseable {
+    private final AtomicInteger visits = new AtomicInteger();
+    private final HttpServer server;
+
+    ScrapedTarget() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        page("/metrics", "text/plain; version=0.0.4", "visits_total{page=\"a\"} %d\n");
+        page("/found", "application/json", "[{\"targets\":[\"" + address() + "\"]}]");
+        server.start();
+    }
+
+    /** Its host and port. */
+    String address() {
+        return "127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    /** Stops answering scrapes. */
+    void hide() {
+        server.removeContext("/metrics");
+    }
+
+    private void page(String path, String type, String text) {
+        server.createContext(
+                path,
+                exchange -> {
+                    String words =
+                            text.contains("%d") ? text.formatted(visits.incrementAndGet()) : text;
+                    byte[] body = words.getBytes(StandardCharsets.UTF_8);
+                    exchange.getResponseHeaders().add("Content-Type", type);
+                    exchange.sendResponseHeaders(200, body.length);
+                    exchange.getResponseBody().write(body);
+                    exchange.close();
+                });
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

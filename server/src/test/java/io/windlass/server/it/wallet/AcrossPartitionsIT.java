@@ -1,0 +1,137 @@
+package io.windlass.server.it.wallet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.base.client.Await;
+import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Transfers between partitions, as clients of one node with four of them see them. */
+class AcrossPartitionsIT {
+    private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "f", "g", "h");
+    private static final String SETTLED = "SETTLED";
+    private static final int CYCLES = 3;
+    private static final int EACH = 60;
+
+    @TempDir private Path data;
+
+    @Test
+    void aTransferAcrossIsAnsweredLikeAnyOther() throws IOException {
+        try (RunningServer server = start()) {
+            Client http = server.client();
+            List<String> apart = open(http);
+            String from = apart.get(0);
+            String to = apart.get(1);
+            // when money moves between two partitions
+            http.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", from, "10.00", "fund"))
+                    .expect(200);
+            String body = Bodies.transfer(from, to, "4.00", "t-1");
+            Got done = http.post("/v1/transfers", body).expect(200);
+            // then the answer is that of a local one, and comes again
+            done.has("/status", "SUCCEEDED")
+                    .has("/from_balance", "6.00")
+                    .has("/to_balance", "4.00");
+            Got again = http.post("/v1/transfers", body).expect(200);
+            assertTrue(again.isReplay());
+            assertEquals(done.body(), again.body());
+            http.get("/v1/transfers/t-1?from_account=" + from).has("/status", "SUCCEEDED");
+            Got phases = http.get("/v1/transfers/t-1/phases?from_account=" + from).expect(200);
+            phases.has("/protocol", "saga").has("/rows/2/state", SETTLED);
+            // and what the other partition refuses is refused, for ever
+            http.post(
+                            "/v1/accounts/" + to + "/freeze",
+                            "{\"direction\":\"credit\",\"reason\":\"x\"}")
+                    .expect(200);
+            String frozen = Bodies.transfer(from, to, "1.00", "t-2");
+            http.post("/v1/transfers", frozen)
+                    .problem(422, "destination-frozen", "rejected", "new-id");
+            http.post("/v1/accounts/" + to + "/unfreeze", "{\"reason\":\"x\"}").expect(200);
+            http.post("/v1/transfers", frozen)
+                    .problem(422, "destination-frozen", "rejected", "new-id");
+            http.post("/v1/transfers", Bodies.transfer(from, to, "7.00", "t-3"))
+                    .problem(422, "insufficient-funds", "rejected", "new-id")
+                    .has("/available", "6.00");
+            http.post("/v1/transfers", Bodies.transfer(from, to, "5.00", "t-1"))
+                    .problem(422, "idempotency-mismatch", "not-executed", "new-id");
+            http.get("/v1/accounts/" + from).has("/available", "6.00").has("/held", "0.00");
+            rest(http);
+            assertEquals(0, server.terminate(), server::stderr);
+        }
+    }
+
+    @Test
+    void nothingIsLostOrMadeWhenTheNodeIsKilled() throws IOException {
+        List<String> bodies = new ArrayList<>();
+        List<String> apart;
+        try (RunningServer server = start()) {
+            apart = open(server.client());
+        }
+        for (int cycle = 0; cycle < CYCLES; cycle++) {
+            try (RunningServer server = start()) {
+                // given transfers from everybody to everybody that are on their way
+                Client http = server.client();
+                List<CompletableFuture<Got>> answers = new ArrayList<>();
+                for (int i = 0; i < EACH; i++) {
+                    String from = i % 2 == 0 ? "bank" : apart.get(i % apart.size());
+                    String to = apart.get((i + 1) % apart.size());
+                    String body = Bodies.transfer(from, to, "1.00", "k-" + cycle + "-" + i);
+                    bodies.add(body);
+                    answers.add(http.startPost("/v1/transfers", body));
+                }
+                answers.get(EACH / 2).join();
+                // when the process is killed
+                server.kill();
+            }
+        }
+        // then each has one outcome, whoever asks how often, and no money is on its way for ever
+        try (RunningServer server = start()) {
+            Client http = server.client();
+            for (String body : bodies) {
+                Got first = http.post("/v1/transfers", body);
+                assertTrue(first.status() == 200 || first.status() == 422, first.body());
+                assertEquals(first.body(), http.post("/v1/transfers", body).body());
+            }
+            rest(http);
+        }
+    }
+
+    private RunningServer start() throws IOException {
+        return Launch.on(data)
+                .with("groups.money.partitions=4")
+                .with("log.segment.bytes=1048576")
+                .startReady();
+    }
+
+    /** Opens a bank and some accounts; returns one of each partition. */
+    private static List<String> open(Client http) {
+        http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
+        TreeSet<String> partitions = new TreeSet<>();
+        List<String> apart = new ArrayList<>();
+        for (String name : NAMES) {
+            Got opened = http.put("/v1/accounts/" + name, Bodies.account("customer")).expect(201);
+            if (partitions.add(opened.header("Windlass-Position").split(":", 2)[0])) {
+                apart.add(name);
+            }
+        }
+        assertTrue(apart.size() > 2, () -> "all in " + partitions);
+        return apart;
+    }
+
+    /** Fails unless all transfers end soon and the books are even. */
+    private static void rest(Client http) {
+        Await.untilAsserted(() -> http.get("/v1/audit/in-transit").expect(200).has("/total", "0"));
+        http.get("/v1/audit/trial-balance").expect(200).has("/balanced", "true");
+    }
+}

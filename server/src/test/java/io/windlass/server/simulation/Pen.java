@@ -1,8 +1,0 @@
-package io.windlass.server.simulation;
-
-/** Writes into a trace. */
-@FunctionalInterface
-public interface Pen {
-    /** Records an event at the current time. */
-    void add(String what);
-}

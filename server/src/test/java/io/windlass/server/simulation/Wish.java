@@ -1,4 +1,0 @@
-package io.windlass.server.simulation;
-
-/** A client's request: one call, or a batch of packed transfers. */
-public sealed interface Wish permits Call, Batch {}

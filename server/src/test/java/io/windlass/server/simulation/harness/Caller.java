@@ -1,0 +1,73 @@
+package io.windlass.server.simulation.harness;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.feature.Feature;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Retries one call of any feature until it has an outcome. */
+public final class Caller {
+    private static final long PATIENCE_NANOS = 8 * Scheduler.SECOND;
+    private static final long PAUSE_NANOS = 300 * Scheduler.MILLI;
+
+    private final Scheduler scheduler;
+    private final Chance chance;
+    private final NodeUnderTest node;
+    private final int partitions;
+    private int attempt;
+    private boolean isDone;
+
+    public Caller(Scheduler scheduler, Chance chance, NodeUnderTest node, int partitions) {
+        this.scheduler = scheduler;
+        this.chance = chance;
+        this.node = node;
+        this.partitions = partitions;
+    }
+
+    /** Reports the final outcome once; pending and unknown outcomes are retried. */
+    public void ask(Feature<?> feature, Call call, Consumer<Answer> then) {
+        if (isDone) {
+            return;
+        }
+        attempt++;
+        int own = attempt;
+        scheduler.after(PATIENCE_NANOS, () -> again(own, feature, call, then));
+        if (!node.isReady()) {
+            scheduler.after(chance.nanos(PAUSE_NANOS), () -> again(own, feature, call, then));
+            return;
+        }
+        Up up = node.up().orElseThrow();
+        List<Life> lives = new ArrayList<>();
+        for (int i = 0; i < partitions; i++) {
+            lives.add(up.life(i));
+        }
+        new Door<>(feature, lives, lives)
+                .call(
+                        lives.get(0).shared(),
+                        call,
+                        reply -> {
+                            if (isOpen(reply.answer())) {
+                                scheduler.after(
+                                        chance.nanos(PAUSE_NANOS),
+                                        () -> again(own, feature, call, then));
+                            } else if (!isDone) {
+                                isDone = true;
+                                then.accept(reply.answer());
+                            }
+                        });
+    }
+
+    private void again(int own, Feature<?> feature, Call call, Consumer<Answer> then) {
+        if (own == attempt) {
+            ask(feature, call, then);
+        }
+    }
+
+    private static boolean isOpen(Answer answer) {
+        return answer instanceof Unavailable
+                || (answer instanceof Answer.Accepted accepted
+                        && accepted.success() == Answer.Success.PENDING);
+    }
+}

@@ -1,0 +1,84 @@
+package io.windlass.server.simulation.harness;
+
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.channel.Carrier;
+import io.windlass.kernel.channel.ChannelFeature;
+import io.windlass.kernel.channel.ChannelState;
+import io.windlass.kernel.channel.Courier;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.partition.Alignment;
+import io.windlass.kernel.partition.Partition;
+import io.windlass.kernel.ports.Clock;
+import io.windlass.kernel.rule.Command;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/**
+ * Serves a partition while this process leads it: delivers its channel messages and submits its due
+ * commands.
+ *
+ * @param life the partition
+ * @param features of every partition
+ * @param deciders where each partition is decided
+ */
+record Couriers(Life life, List<Feature<?>> features, List<? extends Alignment.Post> deciders)
+        implements Carrier {
+    /** Starts checking the partition after each commit. */
+    void begin(Clock clock) {
+        List<Consumer<Partition>> couriers =
+                features.stream()
+                        .filter(ChannelFeature.class::isInstance)
+                        .map(feature -> courier((ChannelFeature<?>) feature, clock))
+                        .toList();
+        life.whenCommitted(
+                here -> {
+                    couriers.forEach(courier -> courier.accept(here));
+                    features.forEach(feature -> submitDue(here, feature, clock.epochNanos()));
+                });
+    }
+
+    private static <S> void submitDue(Partition partition, Feature<S> feature, long now) {
+        feature.due(partition.committed(feature), now)
+                .forEach(command -> partition.submit(feature, command, reply -> {}));
+    }
+
+    private <S extends ChannelState> Consumer<Partition> courier(
+            ChannelFeature<S> feature, Clock clock) {
+        return new Courier<>(feature, () -> features, this, clock)::look;
+    }
+
+    @Override
+    public <S> void carry(
+            int partition, Feature<S> feature, List<Command<S>> messages, IntConsumer onTaken) {
+        boolean[] isTaken = new boolean[messages.size()];
+        int[] open = {messages.size()};
+        Consumer<Partition> task =
+                there -> {
+                    for (int i = 0; i < isTaken.length; i++) {
+                        int index = i;
+                        there.submit(
+                                feature,
+                                messages.get(i),
+                                reply -> {
+                                    isTaken[index] = !(reply.answer() instanceof Unavailable);
+                                    open[0]--;
+                                    if (open[0] == 0) {
+                                        life.post(here -> onTaken.accept(first(isTaken)));
+                                    }
+                                });
+                    }
+                };
+        if (!deciders.get(partition - 1).post(task)) {
+            onTaken.accept(0);
+        }
+    }
+
+    private static int first(boolean[] isTaken) {
+        int count = 0;
+        while (count < isTaken.length && isTaken[count]) {
+            count++;
+        }
+        return count;
+    }
+}

@@ -1,0 +1,266 @@
+package io.windlass.server.simulation.harness;
+
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.answer.Unavailable.Reason;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.log.LogReader;
+import io.windlass.kernel.partition.Alignment;
+import io.windlass.kernel.partition.Partition;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.ports.Consensus;
+import io.windlass.kernel.ports.Disk;
+import io.windlass.kernel.ports.PartitionPorts;
+import io.windlass.kernel.raft.RaftConsensus;
+import io.windlass.kernel.raft.RaftSettings;
+import io.windlass.kernel.simulation.SimulatedDisk;
+import io.windlass.server.simulation.wallet.Ledger;
+import io.windlass.server.simulation.wallet.Parcel;
+import io.windlass.server.simulation.wallet.Told;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** A machine that can lose its power, with some partitions of the real kernel on it. */
+public final class NodeUnderTest implements Service {
+    private final Scheduler scheduler;
+    private final Chance chance;
+    private final Drawn drawn;
+    private final Neighbours neighbours;
+    private final Lending lending;
+    private final List<Witness> witnesses = new ArrayList<>();
+    private final Pen trace;
+    private final SimulatedClock clock;
+    private final Pace pace;
+    private final SimulatedDisk disk;
+    private final Excuses excuses;
+    private final Decay decay;
+    private Runnable onFailure = () -> {};
+    private Runnable whileDown = () -> {};
+    private Optional<Up> up = Optional.empty();
+    private final List<SimulatedLoop> loops = new ArrayList<>();
+    private int boots;
+
+    /** A machine that is off, with an empty disk. */
+    public NodeUnderTest(
+            Scheduler scheduler,
+            Chance chance,
+            Drawn drawn,
+            Neighbours neighbours,
+            Lending lending,
+            List<Ledger> ledgers,
+            Pen trace) {
+        this.scheduler = scheduler;
+        this.chance = chance;
+        this.drawn = drawn;
+        this.neighbours = neighbours;
+        this.lending = lending;
+        this.trace = trace;
+        this.clock = new SimulatedClock(scheduler, drawn.drift());
+        this.pace = new Pace(scheduler);
+        this.disk = new SimulatedDisk(chance.fork());
+        this.excuses = new Excuses(scheduler, disk);
+        this.decay = new Decay(chance.fork(), disk, ledgers, trace);
+        for (Ledger ledger : ledgers) {
+            Shelf shelf = new Shelf(disk, ledger.partition(), excuses);
+            witnesses.add(new Witness(name(), ledger, shelf, excuses, trace));
+        }
+        disk.fillsFirst(drawn.firstPartBytes());
+    }
+
+    /** Its name among the others. */
+    public String name() {
+        return drawn.first().node();
+    }
+
+    /** Sets what happens when the partition has stopped because of a fault. */
+    public void onFailure(Runnable action) {
+        onFailure = action;
+    }
+
+    /** Sets what happens to the disk right after the end of a process. */
+    public void whileDown(Runnable action) {
+        whileDown = action;
+    }
+
+    /** The injected faults that justify its failures. */
+    public Excuses excuses() {
+        return excuses;
+    }
+
+    Decay decay() {
+        return decay;
+    }
+
+    /** Its disk. */
+    public SimulatedDisk disk() {
+        return disk;
+    }
+
+    /** The scheduling of its threads. */
+    public Pace pace() {
+        return pace;
+    }
+
+    /** Its clock. */
+    public SimulatedClock clock() {
+        return clock;
+    }
+
+    /** The number of its starts. */
+    public int boots() {
+        return boots;
+    }
+
+    /** The process that runs. */
+    public Optional<Up> up() {
+        return up;
+    }
+
+    /** True if a process runs. */
+    public boolean isUp() {
+        return up.isPresent();
+    }
+
+    /** True if calls are served. */
+    public boolean isReady() {
+        return up.filter(Up::isOpen).isPresent();
+    }
+
+    /** Takes the leadership from one of the partitions, and gives it back after a while. */
+    void depose(long nanos) {
+        int index = chance.between(0, witnesses.size() - 1);
+        up.filter(Up::isOpen).ifPresent(now -> now.life(index).depose(nanos));
+    }
+
+    /** True if a running process has an unanswered request. */
+    public boolean owes() {
+        return up.filter(Up::owes).isPresent();
+    }
+
+    /** Starts a new process, unless one runs. */
+    public void boot() {
+        if (isUp()) {
+            return;
+        }
+        boots++;
+        trace.add("boot " + boots);
+        disk.restart();
+        loops.clear();
+        Disk lent = lending.disk(disk);
+        Guests guests = new Guests(drawn.rounds());
+        List<Feature<?>> features = new ArrayList<>(lending.features());
+        features.add(guests);
+        List<Life> lives = new ArrayList<>();
+        List<Alignment.Post> deciders = neighbours.deciders();
+        boolean alone = deciders.isEmpty();
+        Door<?> door = new Door<>(features.get(0), lives, alone ? lives : deciders);
+        Up begun = new Up(lives, door, alone);
+        up = Optional.of(begun);
+        List<Partition> partitions = new ArrayList<>();
+        witnesses.forEach(witness -> witness.shelf().begin());
+        for (Witness witness : witnesses) {
+            partitions.add(partition(witness, lent, features, begun, lives));
+        }
+        for (int i = 0; i < lives.size(); i++) {
+            lives.get(i).begin(partitions.get(i), begun::ready);
+            lives.get(i).stirred(guests);
+            if (lives.size() > 1 || lending.hasOrders()) {
+                new Couriers(lives.get(i), features, alone ? lives : deciders).begin(clock);
+            }
+        }
+    }
+
+    private Partition partition(
+            Witness witness, Disk lent, List<Feature<?>> features, Up begun, List<Life> lives) {
+        int number = witness.ledger().partition();
+        PartitionPorts world =
+                new PartitionPorts(
+                        lent,
+                        clock,
+                        chance,
+                        loop(begun),
+                        loop(begun),
+                        loop(begun),
+                        neighbours.link(number));
+        RaftSettings raft = drawn.raft(number);
+        Consensus consensus = lending.consensus(new RaftConsensus(world, raft));
+        Life life = new Life(witness, consensus, world.partitionLoop(), onFailure, scheduler.now());
+        lives.add(life);
+        return new Partition(
+                number,
+                features,
+                world,
+                life,
+                new LogReader(lent, raft.log()),
+                drawn.limits(),
+                life);
+    }
+
+    /** Ends the process; with the power goes whatever was not synced. */
+    public void end(boolean power) {
+        if (!isUp()) {
+            return;
+        }
+        trace.add(power ? "power failure" : "kill");
+        up.ifPresent(Up::end);
+        up = Optional.empty();
+        if (power) {
+            disk.crash();
+        } else {
+            disk.kill();
+        }
+        excuses.repairWhatWasNamed();
+        whileDown.run();
+        decay.takeBackTheInvisible();
+    }
+
+    /** Suspends one thread of the process while the others continue. */
+    public void stall(long nanos) {
+        chance.pick(loops).stall(nanos);
+    }
+
+    /** Wipes the disk; no process may be running. */
+    public void wipe() {
+        trace.add("an empty disk");
+        disk.wipe();
+        witnesses.forEach(witness -> witness.shelf().lose());
+    }
+
+    @Override
+    public void call(Call call, BiConsumer<Reply, Up> onReply, Consumer<Unavailable> onRefusal) {
+        if (!isReady()) {
+            onRefusal.accept(new Unavailable(Reason.STARTING, "not ready"));
+            return;
+        }
+        Up now = up.orElseThrow();
+        now.call(call, reply -> onReply.accept(lending.reply(reply), now));
+    }
+
+    @Override
+    public void send(
+            Batch batch,
+            BiConsumer<Map<Parcel, Told>, Up> onPart,
+            Consumer<Unavailable> onRefusal) {
+        if (!isReady()) {
+            onRefusal.accept(new Unavailable(Reason.STARTING, "not ready"));
+            return;
+        }
+        Up now = up.orElseThrow();
+        now.send(batch, part -> onPart.accept(part, now));
+    }
+
+    private SimulatedLoop loop(Up process) {
+        SimulatedLoop loop =
+                new SimulatedLoop(
+                        scheduler,
+                        chance.fork(),
+                        drawn.loopDelayNanos(),
+                        new SimulatedLoop.Machine(clock, pace),
+                        process::isRunning);
+        loops.add(loop);
+        return loop;
+    }
+}

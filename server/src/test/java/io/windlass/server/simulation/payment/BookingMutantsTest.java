@@ -1,0 +1,169 @@
+package io.windlass.server.simulation.payment;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.features.payment.PaymentRun;
+import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.server.simulation.harness.SourceMutant;
+import io.windlass.server.simulation.hotel.HotelSimulation;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The simulations of hotels and payments, and planted bugs that each of them must find. */
+class BookingMutantsTest {
+    private static final int SEEDS_MAX = 1_000;
+    private static final String FEATURES = "verticles/features/src/main/java/io/windlass/features/";
+
+    @TempDir private Path directory;
+
+    /** A bug, and a part of the failure that it must cause. */
+    private record Bug(String name, SourceMutant mutant, String failure) {}
+
+    /** Guests who pay from the wallet. */
+    public static final class Stays implements LongFunction<Optional<String>> {
+        @Override
+        public Optional<String> apply(long seed) {
+            return HotelSimulation.run(seed);
+        }
+    }
+
+    /** Buyers and guests who pay by card. */
+    public static final class Cards implements LongFunction<Optional<String>> {
+        @Override
+        public Optional<String> apply(long seed) {
+            return PaymentSimulation.run(seed);
+        }
+    }
+
+    /** The rules of payments with both providers, without a log. */
+    public static final class Rules implements LongFunction<Optional<String>> {
+        @Override
+        public Optional<String> apply(long seed) {
+            return PaymentRun.of(seed).failure();
+        }
+    }
+
+    @Seeds(60)
+    void noRoomIsSoldTwiceAndNoMoneyIsLost(long seed) {
+        assertEquals(Optional.empty(), HotelSimulation.run(seed));
+    }
+
+    @Seeds(20)
+    void nobodyIsChargedTwiceAndTheLedgerAgreesWithTheProvider(long seed) {
+        assertEquals(Optional.empty(), PaymentSimulation.run(seed));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> plantedBugsAmongGuests() {
+        return find(
+                Stays.class,
+                bug(
+                        "a room is sold twice",
+                        "hotel/Selling",
+                        "night.left() < rooms",
+                        "night.left() < rooms - 1",
+                        "sold twice"),
+                bug(
+                        "money is kept after a cancellation",
+                        "hotel/CancelReservation",
+                        "now.status() == Status.PAID ? refund(now, moment) : 0",
+                        "0",
+                        "money"),
+                bug(
+                        "rooms of a payment on its way are given to others",
+                        "hotel/Reservation",
+                        "return this == DRAFT || this == PENDING || this == PAID;",
+                        "return this == DRAFT || this == PAID;",
+                        "sold twice"),
+                bug(
+                        "an outcome is not noted, and comes again",
+                        "hotel/ReservationSettled",
+                        "state.channels().receive(cause.arrival());",
+                        "",
+                        ""));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> plantedBugsAmongBuyers() {
+        return find(
+                Cards.class,
+                bug(
+                        "a message that comes twice counts twice",
+                        "payment/sandbox/ProviderCommand",
+                        "return event.equals(PAID) && !payment.get().isBooked()",
+                        "return event.equals(PAID)",
+                        "went back"),
+                bug(
+                        "an order can be paid twice",
+                        "payment/rules/ShopCommand",
+                        "other.isOpen() || other.isPaid()",
+                        "other.isOpen()",
+                        "charged twice"),
+                bug(
+                        "a cancelled stay does not end its payment",
+                        "hotel/ReservationCancelled",
+                        "if (before.isOnline()) {",
+                        "if (before.isOnline() && refund > 0) {",
+                        "money"));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> plantedBugsInRandomRuns() {
+        return find(
+                Rules.class,
+                bug(
+                        "a second payment of an order charges again",
+                        "payment/rules/ShopCommand",
+                        "other.isOpen() || other.isPaid()",
+                        "other.isOpen()",
+                        "an order is paid twice"),
+                bug(
+                        "a message that comes twice counts twice",
+                        "payment/sandbox/ProviderCommand",
+                        "return event.equals(PAID) && !payment.get().isBooked()",
+                        "return event.equals(PAID)",
+                        "the ledger differs"),
+                bug(
+                        "refunds in parts are not added up",
+                        "payment/rules/ShopCommand",
+                        "refund.amount() > order.get().left()",
+                        "refund.amount() > order.get().amount()",
+                        "more is refunded than was paid"),
+                bug(
+                        "the seller gets the fee as well",
+                        "payment/rules/ShopEvent",
+                        "seller.plus(-left, left - fee, 0)",
+                        "seller.plus(-left, left, 0)",
+                        "payable"),
+                bug(
+                        "a request is repeated after Stripe has forgotten its key",
+                        "payment/state/StripeRequest",
+                        "nowNanos - retry().firstNanos() > PLAN.totalNanos()",
+                        "false",
+                        "the provider has another sum"),
+                bug(
+                        "a lost answer fails a payout",
+                        "payment/rules/StripeEvent",
+                        "answer.isRefused()",
+                        "!answer.isAbsent()",
+                        "the provider has another sum"));
+    }
+
+    private static Bug bug(String name, String type, String before, String after, String failure) {
+        return new Bug(name, new SourceMutant(FEATURES + type + ".java", before, after), failure);
+    }
+
+    private Stream<DynamicTest> find(
+            Class<? extends LongFunction<Optional<String>>> simulation, Bug... bugs) {
+        return Stream.of(bugs)
+                .map(
+                        bug ->
+                                bug.mutant.test(
+                                        bug.name, bug.failure, directory, simulation, SEEDS_MAX));
+    }
+}

@@ -1,0 +1,118 @@
+package io.windlass.server.simulation.payment;
+
+import io.windlass.features.payment.PaymentFeature;
+import io.windlass.kernel.effect.CallResult;
+import io.windlass.kernel.effect.HttpCall;
+import io.windlass.kernel.effect.JsonMembers;
+import io.windlass.kernel.effect.OutboundCall;
+import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.partition.Partition;
+import io.windlass.server.simulation.harness.Chance;
+import io.windlass.server.simulation.harness.Life;
+import io.windlass.server.simulation.harness.NodeUnderTest;
+import io.windlass.server.simulation.harness.PageVisits;
+import io.windlass.server.simulation.harness.Scheduler;
+import io.windlass.server.simulation.harness.Up;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The connection between the payment provider and the node. It loses, duplicates, delays and
+ * reorders messages, and loses answers too.
+ */
+final class ProviderPost {
+    private static final String NOTICES = "POST /v1/psp/sandbox/webhooks";
+    private static final long LOOK_NANOS = 250 * Scheduler.MILLI;
+    private static final long WAY_NANOS_MAX = 6 * Scheduler.SECOND;
+    private static final CallResult LOST = CallResult.failed("lost");
+
+    private final Scheduler scheduler;
+    private final Chance chance;
+    private final NodeUnderTest node;
+    private final PaymentFeature payments;
+    private final List<Feature<?>> features;
+    private final PageVisits visits;
+    private final Set<String> onTheWay = new HashSet<>();
+
+    ProviderPost(
+            Scheduler scheduler,
+            Chance chance,
+            NodeUnderTest node,
+            PaymentFeature payments,
+            List<Feature<?>> features,
+            PageVisits visits) {
+        this.scheduler = scheduler;
+        this.chance = chance;
+        this.node = node;
+        this.payments = payments;
+        this.features = features;
+        this.visits = visits;
+    }
+
+    /** Starts polling for messages. */
+    void begin() {
+        node.up().filter(Up::isOpen).ifPresent(this::look);
+        scheduler.after(LOOK_NANOS, this::begin);
+    }
+
+    private void look(Up up) {
+        for (int i = 0; i < visits.partitions(); i++) {
+            Life life = up.life(i);
+            String place = node.boots() + " " + i + " ";
+            features.forEach(feature -> life.post(here -> send(life, here, feature, place)));
+        }
+    }
+
+    private <S> void send(Life life, Partition here, Feature<S> feature, String place) {
+        for (Effect<S> effect :
+                feature.effects(here.committed(feature), node.clock().epochNanos())) {
+            String id = place + feature.name() + " " + effect.id();
+            if (onTheWay.add(id)) {
+                carry(
+                        effect.call(),
+                        result -> {
+                            onTheWay.remove(id);
+                            life.post(
+                                    there ->
+                                            there.submit(
+                                                    feature,
+                                                    effect.then().apply(result),
+                                                    reply -> {}));
+                        });
+            }
+        }
+    }
+
+    /** Delivers a message once, twice or never; reports one result. */
+    private void carry(OutboundCall call, Consumer<CallResult> then) {
+        boolean isLost = chance.percent(25);
+        boolean isHeard = chance.percent(75);
+        if (!isLost && call instanceof HttpCall letter) {
+            if (chance.percent(25)) {
+                scheduler.after(chance.nanos(WAY_NANOS_MAX), () -> deliver(letter, again -> {}));
+            }
+            scheduler.after(
+                    chance.nanos(WAY_NANOS_MAX),
+                    () -> deliver(letter, result -> then.accept(isHeard ? result : LOST)));
+        } else {
+            CallResult result = isLost ? LOST : CallResult.of(200, JsonMembers.NONE);
+            scheduler.after(chance.nanos(WAY_NANOS_MAX), () -> then.accept(result));
+        }
+    }
+
+    private void deliver(HttpCall letter, Consumer<CallResult> then) {
+        visits.open(
+                payments,
+                NOTICES,
+                new PageVisits.Visit(
+                        node.clock().epochNanos(), Map.of(), letter.headers(), letter.body()),
+                page ->
+                        then.accept(
+                                page.map(one -> CallResult.of(one.status(), JsonMembers.NONE))
+                                        .orElse(LOST)));
+    }
+}

@@ -1,0 +1,78 @@
+package io.windlass.server.simulation.queue;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.server.simulation.harness.SourceMutant;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Producers of messages under accidents, and bugs planted into the queue. */
+class QueueMutantsTest {
+    private static final int SEEDS_MAX = 60;
+    private static final String QUEUE =
+            "verticles/features/src/main/java/io/windlass/features/queue/";
+
+    private static final List<Planted> PLANTED =
+            List.of(
+                    new Planted(
+                            "the id of a message is not kept",
+                            new SourceMutant(
+                                    QUEUE + "topics/Sent.java",
+                                    "id.ifPresent(one -> state.sentIds.put(",
+                                    "id.filter(one -> false).ifPresent(one -> state.sentIds.put("),
+                            "doubled"),
+                    new Planted(
+                            "messages of one request are taken for each other",
+                            new SourceMutant(
+                                    QUEUE + "topics/Sent.java",
+                                    "new Place(put.offset, moment.sequence(), part,",
+                                    "new Place(put.offset, moment.sequence(), 0,"),
+                            "doubled"),
+                    new Planted(
+                            "a reader knows only what had come when it began to read",
+                            new SourceMutant(
+                                    "verticles/kernel/src/main/java/io/windlass/kernel/partition/"
+                                            + "Inquiries.java",
+                                    "sequence > now.get().sequence()",
+                                    "sequence > newest.sequence()"),
+                            "refused"));
+
+    @TempDir private Path directory;
+
+    /** A bug, and the message of the check that must find it. */
+    private record Planted(String name, SourceMutant mutant, String foundBy) {}
+
+    /** Runs a seed of the simulation. */
+    public static final class Sending implements LongFunction<Optional<String>> {
+        @Override
+        public Optional<String> apply(long seed) {
+            return QueueSimulation.run(seed);
+        }
+    }
+
+    @Seeds(40)
+    void noMessageIsLostOrDoubledAndTheOrderIsKept(long seed) {
+        assertEquals(Optional.empty(), QueueSimulation.run(seed));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> plantedBugs() {
+        return PLANTED.stream()
+                .map(
+                        planted ->
+                                planted.mutant()
+                                        .test(
+                                                planted.name(),
+                                                planted.foundBy(),
+                                                directory,
+                                                Sending.class,
+                                                SEEDS_MAX));
+    }
+}
