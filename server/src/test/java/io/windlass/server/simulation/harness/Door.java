@@ -2,9 +2,10 @@ package io.windlass.server.simulation.harness;
 
 import io.windlass.edge.node.routing.RoutingRejection;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
-import io.windlass.kernel.endpoint.Broadcast;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -21,7 +22,6 @@ import io.windlass.server.simulation.wallet.Told;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
@@ -64,8 +64,13 @@ final class Door<S> {
         Request request = good(ReadRequest.read(0, shared, endpoint.fields(), call.fields()), call);
         if (endpoint.verb() instanceof Verb.Submit<S> submit) {
             Verb.Intent<S> intent = good(submit.reader().read(request), call).in(lives.size(), 1);
-            if (call.isStriped() && intent.spread().isPresent()) {
-                spread(call, intent.route(), intent.spread().get(), onReply);
+            // Only an opening waits for all stripes, so that transfers race with freezes and
+            // closings.
+            if (call.is(Call.OPEN) && call.isStriped() && intent.spread().isPresent()) {
+                run(
+                        intent.spread().get().apply(1).begin(lives.size()),
+                        Reply.of(Unavailable.FAILED),
+                        onReply);
                 return;
             }
             Consumer<Reply> then =
@@ -77,8 +82,8 @@ final class Door<S> {
                     partition -> partition.submit(feature, intent.command(), then),
                     onReply);
         } else if (endpoint.verb() instanceof Verb.Prepare<S> prepare) {
-            Verb.Preparation<S> first = good(prepare.reader().read(request), call);
-            ask(first.inquiry(), reply -> prepared(first, reply, onReply));
+            Plan<S> plan = good(prepare.reader().read(request), call);
+            run(plan.begin(lives.size()), Reply.of(Unavailable.FAILED), onReply);
         } else {
             Verb.Asking<S> asking =
                     good(((Verb.Ask<S>) endpoint.verb()).reader().read(request), call);
@@ -86,42 +91,37 @@ final class Door<S> {
         }
     }
 
-    private void prepared(Verb.Preparation<S> preparation, Reply found, Consumer<Reply> onReply) {
-        if (found.answer() instanceof Answer.Accepted) {
-            Verb.Intent<S> intent = preparation.intent().get().in(lives.size(), 1);
+    /**
+     * Runs a plan without waiting. Its answer has the positions of its command, or else of its
+     * question.
+     */
+    private void run(Plan.Step<S> step, Reply last, Consumer<Reply> onReply) {
+        if (step instanceof Plan.Query<S> query) {
+            ask(
+                    query.asking(),
+                    reply ->
+                            run(
+                                    query.then().apply(reply.answer()),
+                                    last.positions().isEmpty() ? reply : last,
+                                    onReply));
+        } else if (step instanceof Plan.Execute<S> execute) {
+            Verb.Intent<S> intent = execute.intent().in(lives.size(), 1);
+            Consumer<Reply> then =
+                    reply -> run(execute.then().apply(reply.answer()), reply, onReply);
             deliver(
                     intent.route(),
-                    partition -> partition.submit(feature, intent.command(), onReply),
+                    partition -> partition.submit(feature, intent.command(), then),
                     onReply);
         } else {
-            onReply.accept(found);
+            Answer answer =
+                    step instanceof Plan.Retry<S> retry
+                            ? retry.otherwise()
+                            : ((Plan.Done<S>) step).answer();
+            onReply.accept(
+                    answer.equals(last.answer())
+                            ? last
+                            : new Reply(answer, last.positions(), false));
         }
-    }
-
-    /** Only an opening waits for all stripes, so that transfers race with freezes and closings. */
-    private void spread(Call call, Route route, Broadcast<S> spread, Consumer<Reply> onReply) {
-        Consumer<Reply> then =
-                reply -> {
-                    Optional<Verb.Asking<S>> after =
-                            call.is(Call.OPEN) && reply.answer() instanceof Answer.Accepted accepted
-                                    ? spread.after(accepted)
-                                    : Optional.empty();
-                    after.ifPresentOrElse(
-                            asking ->
-                                    ask(
-                                            asking,
-                                            all ->
-                                                    onReply.accept(
-                                                            new Reply(
-                                                                    all.answer(),
-                                                                    reply.positions(),
-                                                                    false))),
-                            () -> onReply.accept(reply));
-                };
-        deliver(
-                route,
-                partition -> partition.submit(feature, spread.command(lives.size(), 1), then),
-                onReply);
     }
 
     /** Asks the partitions from {@code index} on, in one round. */

@@ -1,5 +1,6 @@
 package io.windlass.edge.resp;
 
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
@@ -54,8 +55,8 @@ record RespDesk<S>(Feature<S> feature, Map<String, RespCommand<S>> commands, Run
     }
 
     /** Executes one multi-step write. */
-    void change(Verb.Steps<S> steps, Freshness freshness, Consumer<List<Reply>> onReplies) {
-        service.change(feature, steps, freshness, reply -> onReplies.accept(List.of(reply)));
+    void run(Plan<S> plan, Consumer<List<Reply>> onReplies) {
+        service.run(feature, plan, reply -> onReplies.accept(List.of(reply)));
     }
 
     /** Executes a query across all partitions. */

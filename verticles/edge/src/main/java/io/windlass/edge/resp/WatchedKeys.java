@@ -127,7 +127,7 @@ final class WatchedKeys<S> {
                 replies -> {
                     Reply reply = replies.get(0);
                     answer.accept(
-                            reply.isLate()
+                            reply.answer().isStale()
                                     ? new Start(false, Optional.empty())
                                     : new Start(true, Optional.of(reply)));
                 });

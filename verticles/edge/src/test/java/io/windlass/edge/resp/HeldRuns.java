@@ -63,12 +63,6 @@ final class HeldRuns implements RunService {
     }
 
     @Override
-    public <S> void change(
-            Feature<S> feature, Verb.Steps<S> steps, Freshness freshness, Consumer<Reply> onReply) {
-        throw new AssertionError("no command here has steps");
-    }
-
-    @Override
     public <S> void run(Feature<S> feature, Plan<S> plan, Consumer<Reply> onReply) {
         throw new AssertionError("no command here has a plan");
     }

@@ -8,8 +8,8 @@ import io.windlass.features.wallet.holds.HoldClaim;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Mail;
-import io.windlass.kernel.endpoint.Broadcast;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Slots;
@@ -18,6 +18,7 @@ import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.Conformance;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Survey;
@@ -202,16 +203,14 @@ public final class PartitionedWallet {
         if (intent.spread().isEmpty()) {
             return submit(partition, intent.command());
         }
-        Broadcast<Wallets> spread = intent.spread().get();
-        Answer answer =
-                spread.before()
-                        .map(group::ask)
-                        .filter(check -> !(check instanceof Answer.Accepted))
-                        .orElseGet(() -> submit(partition, spread.command(PARTITIONS, 1)));
-        carryAll();
-        return answer instanceof Answer.Accepted accepted
-                ? spread.after(accepted).map(group::ask).orElse(answer)
-                : answer;
+        Plan.Step<Wallets> first = intent.spread().get().apply(1).begin(PARTITIONS);
+        return Plans.run(
+                first,
+                group.partitions(),
+                () -> {
+                    group.partitions().forEach(LiveRun::commitAll);
+                    carryAll();
+                });
     }
 
     /** Decides and commits a command; the clocks of all partitions go on together. */

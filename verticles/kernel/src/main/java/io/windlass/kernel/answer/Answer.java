@@ -64,4 +64,10 @@ public sealed interface Answer permits Answer.Accepted, Rejected, Malformed, Una
     static Document texts(Map<String, String> members) {
         return out -> members.forEach(out::text);
     }
+
+    /** Whether a command was refused because rows had changed since they were read. */
+    default boolean isStale() {
+        return this instanceof Rejected rejected
+                && rejected.rejection().retry() == Rejection.Retry.SAME_ID;
+    }
 }

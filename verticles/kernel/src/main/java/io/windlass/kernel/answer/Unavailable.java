@@ -15,6 +15,12 @@ public record Unavailable(Reason reason, String detail) implements Answer {
             new Unavailable(
                     Reason.FAILED, "internal error, outcome unknown: retry with the same id");
 
+    /** The answer while a change of all partitions has not reached some of them. */
+    public static final Unavailable UNDER_WAY =
+            new Unavailable(
+                    Reason.OUTCOME_UNKNOWN,
+                    "the change has not reached every partition yet: send the same request again");
+
     /** The reason for which a request cannot be served now. */
     public enum Reason {
         /** The node is overloaded; nothing was executed. */

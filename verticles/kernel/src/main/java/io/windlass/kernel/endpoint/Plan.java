@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  */
 @FunctionalInterface
 public interface Plan<S> {
-    /** The first step, in a group of {@code partitions}. Steps name a partition by its index. */
+    /** The first step, in a group of {@code partitions}. Partitions are indexed from 0. */
     Step<S> begin(int partitions);
 
     /** One step of a plan. */
@@ -39,6 +39,19 @@ public interface Plan<S> {
     record Submit<S>(int partition, Command<S> command, Function<Answer, Step<S>> then)
             implements Step<S> {}
 
+    /** Asks the newest committed rows of the partitions that {@code asking} names. */
+    record Query<S>(Verb.Asking<S> asking, Function<Answer, Step<S>> then) implements Step<S> {}
+
+    /** Submits a command to the partition of its route, under the node's admission control. */
+    record Execute<S>(Verb.Intent<S> intent, Function<Answer, Step<S>> then) implements Step<S> {}
+
+    /**
+     * Goes on after a pause, which doubles each time.
+     *
+     * @param otherwise the answer once the request has waited as long as it may
+     */
+    record Retry<S>(Supplier<Step<S>> again, Answer otherwise) implements Step<S> {}
+
     /**
      * Calls an engine outside.
      *
@@ -54,6 +67,15 @@ public interface Plan<S> {
         }
         if (step instanceof Submit<S> submit) {
             return new Submit<>(submit.partition, submit.command, submit.then.andThen(rest));
+        }
+        if (step instanceof Query<S> query) {
+            return new Query<>(query.asking, query.then.andThen(rest));
+        }
+        if (step instanceof Execute<S> execute) {
+            return new Execute<>(execute.intent, execute.then.andThen(rest));
+        }
+        if (step instanceof Retry<S> retry) {
+            return new Retry<>(() -> rest.apply(retry.again.get()), retry.otherwise);
         }
         if (step instanceof Call<S> call) {
             return new Call<>(

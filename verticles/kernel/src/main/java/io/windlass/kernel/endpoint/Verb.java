@@ -1,7 +1,6 @@
 package io.windlass.kernel.endpoint;
 
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.query.Question;
@@ -133,14 +132,14 @@ public sealed interface Verb<S> {
      *
      * @param across builds the equivalent command for ids that span partitions, which goes to the
      *     partition of the first id; empty if that is not supported
-     * @param spread the steps that take the place of {@code command} in a group with several
-     *     partitions
+     * @param spread the plan that takes the place of {@code command} in a group with several
+     *     partitions, made from the number of the group's lowest partition
      */
     record Intent<S>(
             Route route,
             Command<S> command,
             Optional<Function<Places, Command<S>>> across,
-            Optional<Broadcast<S>> spread)
+            Optional<IntFunction<Plan<S>>> spread)
             implements Routed<S> {
         /** A command that concerns the partitions of its ids only. */
         public Intent(
@@ -184,28 +183,8 @@ public sealed interface Verb<S> {
         int of(String id);
     }
 
-    /**
-     * A change whose commands depend on committed rows that rules cannot look up by key. The rows
-     * are asked for the next command, which is then submitted, until the change is done. A command
-     * that is refused with {@link Rejection.Retry#SAME_ID} was based on stale rows: the rows are
-     * asked again.
-     */
-    non-sealed interface Steps<S> extends Routed<S> {
-        /** The question that determines and stores the next command, or finds that none is left. */
-        Question<S> question();
-
-        /** Whether no command is left. */
-        boolean isDone();
-
-        /** The command that was found last. */
-        Command<S> next();
-
-        /** Called after the command from {@link #next} has been executed. */
-        void executed();
-
-        /** The answer to the whole change, once it is done. */
-        Answer answer();
-    }
+    /** A request of the Redis protocol that takes several steps. */
+    record Planned<S>(Plan<S> plan) implements Demand<S> {}
 
     /** A request to read committed rows. */
     sealed interface Asking<S> {}
@@ -239,12 +218,18 @@ public sealed interface Verb<S> {
     }
 
     /**
-     * A question whose findings become a command.
+     * The most common plan: a question whose findings become a command.
      *
      * @param inquiry runs first and stores its result
      * @param intent builds the command from that result
      */
-    record Preparation<S>(Asking<S> inquiry, Supplier<Intent<S>> intent) {}
+    record Preparation<S>(Asking<S> inquiry, Supplier<Intent<S>> intent) implements Plan<S> {
+        @Override
+        public Step<S> begin(int partitions) {
+            return new Query<>(
+                    inquiry, Plan.ifAccepted(() -> new Execute<>(intent.get(), Done::new)));
+        }
+    }
 
     /**
      * A client's subscription to updates.

@@ -1,8 +1,6 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Rejected;
-import io.windlass.kernel.answer.Rejection.Retry;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -29,11 +27,6 @@ public record Reply(Answer answer, List<Position> positions, boolean replayed) {
     /** Whether the request succeeded. */
     public boolean isAccepted() {
         return answer instanceof Answer.Accepted;
-    }
-
-    /** Whether a command was refused because rows had changed since they were read. */
-    public boolean isLate() {
-        return answer instanceof Rejected rejected && rejected.rejection().retry() == Retry.SAME_ID;
     }
 
     /** The positions as clients see them, separated by commas; empty if there is none. */

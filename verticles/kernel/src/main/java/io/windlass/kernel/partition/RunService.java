@@ -43,15 +43,6 @@ public interface RunService {
             Consumer<List<Reply>> onReplies);
 
     /**
-     * Serves one change in steps.
-     *
-     * @param freshness what the client has seen
-     * @param onReply called exactly once, on the loop that made the call
-     */
-    <S> void change(
-            Feature<S> feature, Verb.Steps<S> steps, Freshness freshness, Consumer<Reply> onReply);
-
-    /**
      * Asks all partitions of the feature's group.
      *
      * @param onReply called exactly once, on the loop that made the call

@@ -173,7 +173,7 @@ public final class NodeService implements Service, RunService {
         } else if (verb instanceof Verb.Ask<S> ask) {
             questions.ask(feature, ask.reader().read(request), Freshness.of(request), onReply);
         } else if (verb instanceof Verb.Prepare<S> prepare) {
-            submissions().prepare(feature, prepare.reader().read(request), onReply);
+            run(feature, PlanRun.orRefusal(prepare.reader().read(request)), onReply);
         } else if (verb instanceof Verb.Run<S> run) {
             run(feature, PlanRun.orRefusal(run.reader().read(request)), onReply);
         } else if (verb instanceof Verb.AtDesk<S> atDesk) {
@@ -268,17 +268,10 @@ public final class NodeService implements Service, RunService {
     }
 
     @Override
-    public <S> void change(
-            Feature<S> feature, Verb.Steps<S> steps, Freshness freshness, Consumer<Reply> onReply) {
-        ReplyWay<Reply> way = callers.home(onReply);
-        way.attempt(new ChangeRun<>(this, feature, steps, freshness, way)::find);
-    }
-
-    @Override
     public <S> void run(Feature<S> feature, Plan<S> plan, Consumer<Reply> onReply) {
         Runnable again = () -> run(feature, plan, onReply);
         if (!isEarly(feature, again, onReply)) {
-            new PlanRun<>(feature, questions, forwarding, callers.home(onReply)).start(plan);
+            submissions().run(feature, plan, onReply);
         }
     }
 

@@ -13,6 +13,7 @@ import io.windlass.kernel.query.Question;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -22,32 +23,36 @@ import java.util.function.Supplier;
 final class PlanRun<S> {
     private static final Answer SUCCESS = Answer.done(out -> {});
 
+    private static final long PAUSE_NANOS = 2_000_000;
+    private static final long PAUSE_NANOS_MAX = 128_000_000;
+
     private final Feature<S> feature;
-    private final Questions questions;
-    private final Forwarding forwarding;
+    private final Submissions submissions;
     private final ReplyWay<Reply> onReply;
     private final List<PartitionVerticle> partitions;
     private final Mailbox<Runnable> home;
     private final Map<Integer, Position> positions = new TreeMap<>();
+    private final long startNanos = System.nanoTime();
+    private long pauseNanos = PAUSE_NANOS;
 
-    PlanRun(
-            Feature<S> feature,
-            Questions questions,
-            Forwarding forwarding,
-            ReplyWay<Reply> onReply) {
+    /**
+     * The reply to the newest routed step, which the client gets if the plan ends with its answer.
+     */
+    private Optional<Reply> routed = Optional.empty();
+
+    PlanRun(Feature<S> feature, Submissions submissions, ReplyWay<Reply> onReply) {
         this.feature = feature;
-        this.questions = questions;
-        this.forwarding = forwarding;
+        this.submissions = submissions;
         this.onReply = onReply;
-        this.partitions = questions.groups().of(feature);
-        this.home = questions.callers().home();
+        this.partitions = submissions.groups().of(feature);
+        this.home = submissions.forwarding().callers().home();
     }
 
     /** The plan that was read, or one that reports why the request is malformed. */
-    static <S> Plan<S> orRefusal(Read<Plan<S>> read) {
-        return read instanceof Read.Good<Plan<S>> good
-                ? good.value()
-                : partitions -> new Plan.Done<>(((Read.Bad<Plan<S>>) read).why());
+    static <S> Plan<S> orRefusal(Read<? extends Plan<S>> read) {
+        return read instanceof Read.Bad<?> bad
+                ? partitions -> new Plan.Done<>(bad.why())
+                : ((Read.Good<? extends Plan<S>>) read).value();
     }
 
     void start(Plan<S> plan) {
@@ -63,16 +68,52 @@ final class PlanRun<S> {
         if (step instanceof Plan.Ask<S> ask) {
             ask(ask);
         } else if (step instanceof Plan.Submit<S> submit) {
-            forwarding.deliver(
-                    feature,
-                    partitions.get(submit.partition()),
-                    submit.command(),
-                    reply -> answered(List.of(reply), submit.then()));
+            submissions
+                    .forwarding()
+                    .deliver(
+                            feature,
+                            partitions.get(submit.partition()),
+                            submit.command(),
+                            reply -> answered(List.of(reply), submit.then()));
+        } else if (step instanceof Plan.Query<S> query) {
+            submissions
+                    .questions()
+                    .ask(
+                            feature,
+                            Read.good(query.asking()),
+                            Freshness.NEWEST,
+                            reply -> routed(reply, query.then()));
+        } else if (step instanceof Plan.Execute<S> execute) {
+            submissions.submit(
+                    feature, Read.good(execute.intent()), reply -> routed(reply, execute.then()));
+        } else if (step instanceof Plan.Retry<S> retry) {
+            pause(retry);
         } else if (step instanceof Plan.Call<S> call) {
             call.call().accept(this::resume);
         } else {
             Answer answer = ((Plan.Done<S>) step).answer();
-            onReply.accept(new Reply(answer, List.copyOf(positions.values()), false));
+            onReply.accept(
+                    routed.filter(reply -> reply.answer().equals(answer))
+                            .orElseGet(
+                                    () ->
+                                            new Reply(
+                                                    answer,
+                                                    List.copyOf(positions.values()),
+                                                    false)));
+        }
+    }
+
+    private void routed(Reply reply, Function<Answer, Plan.Step<S>> then) {
+        routed = Optional.of(reply);
+        answered(List.of(reply), then);
+    }
+
+    private void pause(Plan.Retry<S> retry) {
+        if (System.nanoTime() - startNanos >= partitions.get(0).settings().limits().waitNanos()) {
+            onReply.accept(Reply.of(retry.otherwise()));
+        } else {
+            home.later(() -> resume(retry.again()), pauseNanos);
+            pauseNanos = Math.min(2 * pauseNanos, PAUSE_NANOS_MAX);
         }
     }
 
@@ -93,7 +134,9 @@ final class PlanRun<S> {
                 };
         for (Map.Entry<Integer, Question<S>> one : step.questions().entrySet()) {
             PartitionVerticle partition = partitions.get(one.getKey());
-            questions.ask(feature, partition, wait.join(one.getValue()), Freshness.NEWEST, onPart);
+            submissions
+                    .questions()
+                    .ask(feature, partition, wait.join(one.getValue()), Freshness.NEWEST, onPart);
         }
     }
 

@@ -1,16 +1,16 @@
 package io.windlass.edge.node.routing;
 
 import io.windlass.edge.node.hosting.PartitionVerticle;
-import io.windlass.kernel.endpoint.Broadcast;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Brings single commands to their partitions. Used on event loops. */
+/** Brings single commands and plans to their partitions. Used on event loops. */
 record Submissions(HostedGroups groups, Questions questions, Forwarding forwarding) {
     /** Submits a command, or says why it was not read. */
     <S> void submit(Feature<S> feature, Read<Verb.Intent<S>> read, Consumer<Reply> onReply) {
@@ -20,14 +20,20 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
         }
         Verb.Intent<S> intent = groups.locate(feature, ((Read.Good<Verb.Intent<S>>) read).value());
         if (intent.spread().isPresent() && groups.of(feature).size() > 1) {
-            new SpreadRun<>(this, feature, intent, forwarding.callers().home(onReply)).start();
+            int first = groups.of(feature).get(0).settings().number();
+            run(feature, intent.spread().get().apply(first), onReply);
         } else {
             deliver(feature, intent, onReply);
         }
     }
 
+    /** Runs the steps of a plan. */
+    <S> void run(Feature<S> feature, Plan<S> plan, Consumer<Reply> onReply) {
+        new PlanRun<>(feature, this, forwarding.callers().home(onReply)).start(plan);
+    }
+
     /** Has the command of an intent decided in the one partition of its route. */
-    <S> void deliver(Feature<S> feature, Verb.Intent<S> intent, Consumer<Reply> onReply) {
+    private <S> void deliver(Feature<S> feature, Verb.Intent<S> intent, Consumer<Reply> onReply) {
         Optional<PartitionVerticle> partition = groups.find(feature, intent.route());
         if (partition.isEmpty()) {
             onReply.accept(NodeReplies.across());
@@ -53,28 +59,6 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
         leaving.attempt(() -> forwarding.deliver(feature, partition.get(), intent.command(), then));
     }
 
-    /** Asks a question, then submits the command that is made of its findings. */
-    <S> void prepare(Feature<S> feature, Read<Verb.Preparation<S>> read, Consumer<Reply> onReply) {
-        if (read instanceof Read.Bad<Verb.Preparation<S>> bad) {
-            onReply.accept(Reply.of(bad.why()));
-            return;
-        }
-        Verb.Preparation<S> preparation = ((Read.Good<Verb.Preparation<S>>) read).value();
-        ReplyWay<Reply> way = forwarding.callers().home(onReply);
-        questions.ask(
-                feature,
-                Read.good(preparation.inquiry()),
-                Freshness.NEWEST,
-                reply -> {
-                    if (reply.isAccepted()) {
-                        way.attempt(
-                                () -> submit(feature, Read.good(preparation.intent().get()), way));
-                    } else {
-                        way.accept(reply);
-                    }
-                });
-    }
-
     /** Reports a change of a shared table once all partitions have it. */
     private void everywhere(Feature<?> feature, Reply reply, Consumer<Reply> home) {
         if (reply.isAccepted()) {
@@ -82,7 +66,7 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
                     feature,
                     groups.of(feature),
                     forwarding,
-                    isDone -> home.accept(isDone ? reply : Reply.of(Broadcast.UNDER_WAY)));
+                    isDone -> home.accept(isDone ? reply : Reply.of(Unavailable.UNDER_WAY)));
         } else {
             home.accept(reply);
         }

@@ -11,6 +11,8 @@ import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.RemoveMembers;
 import io.windlass.features.leaderboard.resp.SortedSetRange.Places;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
@@ -22,14 +24,23 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Removes the members in a range of ranks or scores. Rules cannot read ranks, so each step looks up
  * at most {@link #STEP} members in the committed ranking and removes them if their scores are
  * unchanged. Used by one request, on one thread at a time.
  */
-final class RangeRemoval implements Verb.Steps<Leaderboards>, Question<Leaderboards> {
+final class RangeRemoval implements Plan<Leaderboards>, Question<Leaderboards> {
     private static final int STEP = 1_000;
+
+    /** How often a step is tried again because others have changed its members. */
+    private static final int RETRIES_MAX = 1_000;
+
+    private static final Unavailable CONTENDED =
+            new Unavailable(
+                    Unavailable.Reason.OVERLOADED,
+                    "other clients change these members too often: try again");
 
     private final int tenant;
     private final String leaderboard;
@@ -72,13 +83,36 @@ final class RangeRemoval implements Verb.Steps<Leaderboards>, Question<Leaderboa
     }
 
     @Override
-    public Route route() {
-        return Route.of(tenant, leaderboard);
+    public Step<Leaderboards> begin(int partitions) {
+        return lookUp(0);
     }
 
-    @Override
-    public Question<Leaderboards> question() {
-        return this;
+    private Step<Leaderboards> lookUp(int retries) {
+        Route route = Route.of(tenant, leaderboard);
+        Supplier<Step<Leaderboards>> remove =
+                () ->
+                        found.isEmpty()
+                                ? done()
+                                : new Execute<>(
+                                        new Verb.Intent<>(route, next.orElseThrow()),
+                                        outcome -> decided(outcome, retries));
+        return new Query<>(new Verb.Inquiry<>(route, this), Plan.ifAccepted(remove));
+    }
+
+    private Step<Leaderboards> decided(Answer outcome, int retries) {
+        if (outcome instanceof Answer.Accepted) {
+            removed.addAll(found);
+            left -= found.size();
+            return left == 0 ? done() : lookUp(0);
+        }
+        if (!outcome.isStale()) {
+            return new Done<>(outcome);
+        }
+        return retries < RETRIES_MAX ? lookUp(retries + 1) : new Done<>(CONTENDED);
+    }
+
+    private Step<Leaderboards> done() {
+        return new Done<>(answer.apply(removed));
     }
 
     @Override
@@ -126,29 +160,5 @@ final class RangeRemoval implements Verb.Steps<Leaderboards>, Question<Leaderboa
                 Optional.of(
                         new GuardedChange(
                                 new RemoveMembers(tenant, leaderboard, players), expected));
-    }
-
-    @Override
-    public boolean isDone() {
-        return found.isEmpty();
-    }
-
-    @Override
-    public Command<Leaderboards> next() {
-        return next.orElseThrow();
-    }
-
-    @Override
-    public void executed() {
-        removed.addAll(found);
-        left -= found.size();
-        if (left == 0) {
-            found = List.of();
-        }
-    }
-
-    @Override
-    public Answer answer() {
-        return answer.apply(removed);
     }
 }

@@ -54,12 +54,13 @@ final class RemovalCommands {
                             };
                     return words.end(
                             () ->
-                                    new RangeRemoval(
-                                            tenant,
-                                            key,
-                                            order,
-                                            range,
-                                            removed -> popped(removed, hasCount)));
+                                    new Verb.Planned<>(
+                                            new RangeRemoval(
+                                                    tenant,
+                                                    key,
+                                                    order,
+                                                    range,
+                                                    removed -> popped(removed, hasCount))));
                 });
     }
 
@@ -86,12 +87,15 @@ final class RemovalCommands {
                             order == Order.BY_PLACE ? places(words) : scores(words);
                     return words.end(
                             () ->
-                                    new RangeRemoval(
-                                            tenant,
-                                            key,
-                                            order,
-                                            range,
-                                            removed -> MembersRemoved.answer(removed.size())));
+                                    new Verb.Planned<>(
+                                            new RangeRemoval(
+                                                    tenant,
+                                                    key,
+                                                    order,
+                                                    range,
+                                                    removed ->
+                                                            MembersRemoved.answer(
+                                                                    removed.size()))));
                 });
     }
 
@@ -127,11 +131,13 @@ final class RemovalCommands {
         String key = words.sought(LeaderboardFields.KEY);
         return words.end(
                 () ->
-                        new RangeRemoval(
-                                tenant,
-                                key,
-                                Order.HIGHEST_FIRST,
-                                members -> new Places(0, members.size()),
-                                removed -> MembersRemoved.answer(removed.isEmpty() ? 0 : 1)));
+                        new Verb.Planned<>(
+                                new RangeRemoval(
+                                        tenant,
+                                        key,
+                                        Order.HIGHEST_FIRST,
+                                        members -> new Places(0, members.size()),
+                                        removed ->
+                                                MembersRemoved.answer(removed.isEmpty() ? 0 : 1))));
     }
 }

@@ -11,12 +11,13 @@ import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.Broadcast;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.rule.Command;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -24,7 +25,7 @@ import java.util.function.Function;
  * Changes an account that may be striped. The sum of the stripes decides about {@code if_version}
  * and closing, and the answer waits until every stripe has the change.
  */
-final class StripedChange implements Broadcast<Wallets> {
+final class StripedChange implements Plan<Wallets> {
     private final Function<AccountCommand.Target, AccountCommand> action;
     private final AccountCommand.Target target;
     private final Id128 name;
@@ -46,14 +47,40 @@ final class StripedChange implements Broadcast<Wallets> {
             Request request, Function<AccountCommand.Target, AccountCommand> action) {
         StripedChange change = new StripedChange(request, action);
         return new Verb.Intent<>(
-                Route.of(request.tenant(), change.target.accountId()),
-                change.command,
-                Optional.empty(),
-                Optional.of(change));
+                change.route(), change.command, Optional.empty(), Optional.of(first -> change));
+    }
+
+    private Route route() {
+        return Route.of(target.tenant(), target.accountId());
     }
 
     @Override
-    public Optional<Verb.Asking<Wallets>> before() {
+    public Step<Wallets> begin(int partitions) {
+        return precondition()
+                .<Step<Wallets>>map(check -> new Query<>(check, Plan.ifAccepted(this::submit)))
+                .orElseGet(this::submit);
+    }
+
+    private Step<Wallets> submit() {
+        return new Execute<>(
+                new Verb.Intent<>(route(), command),
+                isStriped ? Plan.ifAccepted(() -> whenAlike(name, this::changed)) : Done::new);
+    }
+
+    /** Reads an account until all its stripes have the newest change, then answers. */
+    static Step<Wallets> whenAlike(Id128 name, Function<StripedAccount, Answer> answer) {
+        return new Query<>(
+                new StripedAccount(
+                        name,
+                        account ->
+                                account.isAlike() ? answer.apply(account) : Unavailable.UNDER_WAY),
+                read ->
+                        read instanceof Unavailable
+                                ? new Retry<>(() -> whenAlike(name, answer), Unavailable.UNDER_WAY)
+                                : new Done<>(read));
+    }
+
+    private Optional<Verb.Asking<Wallets>> precondition() {
         if (!isStriped) {
             return Optional.of(
                     Stripes.unlessStriped(
@@ -87,20 +114,7 @@ final class StripedChange implements Broadcast<Wallets> {
         return command instanceof AccountCommand.CloseAccount;
     }
 
-    @Override
-    public Command<Wallets> command(int partitions, int first) {
-        return command;
-    }
-
-    @Override
-    public Optional<Verb.Asking<Wallets>> after(Answer.Accepted accepted) {
-        return isStriped ? Optional.of(new StripedAccount(name, this::changed)) : Optional.empty();
-    }
-
     private Answer changed(StripedAccount account) {
-        if (!account.isAlike()) {
-            return UNDER_WAY;
-        }
         return closes() && !account.home().state().isClosed()
                 ? Answer.rejected(WalletRejection.ACCOUNT_NOT_EMPTY)
                 : Answer.done(account.document());

@@ -2,21 +2,26 @@ package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.accounts.OpenAccount;
 import io.windlass.features.wallet.accounts.StripingCommand;
-import io.windlass.features.wallet.history.StripedAccount;
 import io.windlass.features.wallet.ledger.AccountKind;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.Broadcast;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.rule.Command;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Opens an account with stripes; the answer waits until every partition has its stripe. */
-record StripedOpening(OpenAccount opening) implements Broadcast<Wallets> {
+/**
+ * Opens an account with stripes; the answer waits until every partition has its stripe.
+ *
+ * @param first the number of the group's lowest partition
+ */
+record StripedOpening(OpenAccount opening, int first) implements Plan<Wallets> {
     /** The intent of an opening. External and system accounts without affinity get stripes. */
     static Verb.Intent<Wallets> of(Request request, OpenAccount opening) {
         String accountId = opening.accountId();
@@ -29,28 +34,32 @@ record StripedOpening(OpenAccount opening) implements Broadcast<Wallets> {
                 Route.of(opening.tenant(), accountId),
                 opening,
                 Optional.empty(),
-                isStriped ? Optional.of(new StripedOpening(opening)) : Optional.empty());
+                isStriped
+                        ? Optional.of(first -> new StripedOpening(opening, first))
+                        : Optional.empty());
     }
 
+    /** Until an upgrade has raised the format, the account is opened without stripes. */
     @Override
-    public Optional<Verb.Asking<Wallets>> before() {
-        return Optional.empty();
+    public Step<Wallets> begin(int partitions) {
+        return submit(
+                new StripingCommand.OpenStriped(opening, first, partitions),
+                answer ->
+                        answer.equals(FormatFeature.TOO_NEW)
+                                ? submit(opening, this::decided)
+                                : decided(answer));
     }
 
-    @Override
-    public Command<Wallets> command(int partitions, int first) {
-        return new StripingCommand.OpenStriped(opening, first, partitions);
+    private Step<Wallets> submit(Command<Wallets> command, Function<Answer, Step<Wallets>> then) {
+        return new Execute<>(
+                new Verb.Intent<>(Route.of(opening.tenant(), opening.accountId()), command), then);
     }
 
-    @Override
-    public Optional<Verb.Asking<Wallets>> after(Answer.Accepted accepted) {
-        return Optional.of(
-                new StripedAccount(
+    private Step<Wallets> decided(Answer answer) {
+        return answer instanceof Answer.Accepted accepted
+                ? StripedChange.whenAlike(
                         Wallets.name(opening.tenant(), opening.accountId()),
-                        account ->
-                                account.isAlike()
-                                        ? new Answer.Accepted(
-                                                accepted.success(), account.document())
-                                        : UNDER_WAY));
+                        account -> new Answer.Accepted(accepted.success(), account.document()))
+                : new Done<>(answer);
     }
 }

@@ -8,9 +8,12 @@ import io.windlass.base.wire.Source;
 import io.windlass.features.leaderboard.LeaderboardFeature;
 import io.windlass.features.leaderboard.core.GuardedChange;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.field.Read;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -26,14 +29,19 @@ class RangeRemovalTest {
     void aMemberWithAnotherScoreIsFoundAgain() {
         send("ZADD b 5 u5 6 u6");
         // given the highest member is found, and then another one is the highest
-        Verb.Steps<Leaderboards> steps = (Verb.Steps<Leaderboards>) read("ZPOPMAX b");
-        live.ask(steps.question());
-        GuardedChange found = (GuardedChange) steps.next();
+        Plan<Leaderboards> plan = ((Verb.Planned<Leaderboards>) read("ZPOPMAX b")).plan();
+        var query = (Plan.Query<Leaderboards>) plan.begin(1);
+        var removal = (Plan.Execute<Leaderboards>) query.then().apply(live.ask(query.asking()));
+        GuardedChange found = (GuardedChange) removal.intent().command();
         send("ZADD b 1 u6");
+
         // when it is to be removed, then that is refused
-        assertEquals("scores-changed-meanwhile {}", JsonText.of(live.submit(steps.next())));
+        Answer refusal = live.submit(found);
+        assertEquals("scores-changed-meanwhile {}", JsonText.of(refusal));
+
         // and the next try takes the other one
-        assertEquals("DONE {\"member\":\"u5\",\"score\":5}", JsonText.of(live.serve(steps)));
+        Answer answer = Plans.run(removal.then().apply(refusal), List.of(live), () -> {});
+        assertEquals("DONE {\"member\":\"u5\",\"score\":5}", JsonText.of(answer));
         assertEquals(found, GuardedChange.read(new Source(bytes(found))));
     }
 

@@ -53,9 +53,7 @@ public record CalledGroup<S>(Feature<S> feature, List<LiveRun<S>> partitions) {
             return submit(good(submit.reader().read(request)));
         }
         if (verb instanceof Verb.Prepare<S> prepare) {
-            Verb.Preparation<S> preparation = good(prepare.reader().read(request));
-            Answer found = ask(preparation.inquiry());
-            return found instanceof Answer.Accepted ? submit(preparation.intent().get()) : found;
+            return Plans.run(good(prepare.reader().read(request)), partitions);
         }
         if (verb instanceof Verb.Run<S> run) {
             return Plans.run(good(run.reader().read(request)), partitions);
@@ -63,7 +61,7 @@ public record CalledGroup<S>(Feature<S> feature, List<LiveRun<S>> partitions) {
         return ask(good(((Verb.Ask<S>) verb).reader().read(request)));
     }
 
-    private Answer submit(Verb.Intent<S> intent) {
+    Answer submit(Verb.Intent<S> intent) {
         LiveRun<S> first = at(intent.route());
         Answer answer = first.submit(intent.command());
         first.commitAll();

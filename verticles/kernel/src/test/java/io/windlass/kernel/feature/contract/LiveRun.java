@@ -215,6 +215,10 @@ public final class LiveRun<S> {
         return LastFinding.answer(finding);
     }
 
+    Feature<S> feature() {
+        return feature;
+    }
+
     /** Runs a preparation and submits its command, sometimes as if there were two partitions. */
     public Answer prepare(Verb.Preparation<S> preparation) {
         Answer answer = ask(preparation.inquiry());
@@ -235,19 +239,9 @@ public final class LiveRun<S> {
         if (demand instanceof Verb.Inquiry<S> inquiry) {
             return ask(inquiry);
         }
-        if (!(demand instanceof Verb.Steps<S> steps)) {
-            return ask((Verb.Gathering<S>) demand);
-        }
-        Answer found = ask(steps.question());
-        while (found instanceof Answer.Accepted && !steps.isDone()) {
-            Answer answer = submit(steps.next());
-            commitAll();
-            if (answer instanceof Answer.Accepted) {
-                steps.executed();
-            }
-            found = steps.isDone() ? found : ask(steps.question());
-        }
-        return found instanceof Answer.Accepted ? steps.answer() : found;
+        return demand instanceof Verb.Planned<S> planned
+                ? Plans.run(planned.plan(), List.of(this))
+                : ask((Verb.Gathering<S>) demand);
     }
 
     /** Runs the question of a request, with this as the only partition. */
