@@ -2,10 +2,9 @@ package io.windlass.edge.http.connection;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
-import io.vertx.core.Future;
+import io.netty.handler.timeout.IdleStateHandler;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.impl.HttpServerConnection;
 import io.windlass.edge.http.handler.Refusals;
 import io.windlass.edge.http.handler.Responder;
@@ -19,6 +18,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Enforces the connection limits and timeouts of one HTTP server.
@@ -39,12 +40,10 @@ public final class Connections {
     private static final int BYTES_PER_SECOND_MIN = 1_024;
     private static final int CHECKS_PER_TIMEOUT = 4;
     private static final long CHECK_MILLIS_MAX = 500;
-
-    /** The close code of a server that goes away (RFC 6455, section 7.4.1). */
-    private static final short GOING_AWAY = 1001;
+    private static final int PINGS_PER_TIMEOUT = 3;
 
     private final Map<HttpConnection, State> states = new HashMap<>();
-    private final Set<ServerWebSocket> sockets = new HashSet<>();
+    private final Set<TextSocket> sockets = new HashSet<>();
     private final OpenConnections open;
     private final ConnectionBounds bounds;
     private final HttpTimes times;
@@ -148,34 +147,51 @@ public final class Connections {
 
     /**
      * Upgrades a request to a WebSocket. The HTTP timeouts then no longer apply, and Vert.x no
-     * longer calls the HTTP connection's close handler.
+     * longer calls the HTTP connection's close handler. Vert.x closes the socket if not even a pong
+     * arrives within the idle timeout.
+     *
+     * @param queueBytes the unwritten bytes above which the socket is full
      */
-    public Future<ServerWebSocket> upgrade(HttpServerRequest request) {
+    public void upgrade(HttpServerRequest request, int queueBytes, Consumer<TextSocket> onOpen) {
         State state = states.remove(request.connection());
-        Channel channel = channel(request);
+        Channel channel = channel(request.connection());
         if (state != null) {
             // The listener must not keep the state, which refers to the whole HTTP connection.
             String address = state.address;
             channel.closeFuture().addListener(gone -> open.closed(address));
         }
-        return SocketPings.upgrade(request, channel, times.idle())
-                .map(
-                        socket -> {
-                            FinishedHandshake.release(channel);
-                            sockets.add(socket);
-                            channel.closeFuture().addListener(gone -> sockets.remove(socket));
-                            return socket;
+        channel.pipeline()
+                .addFirst(new IdleStateHandler(times.idle().toNanos(), 0, 0, TimeUnit.NANOSECONDS));
+        request.toWebSocket()
+                .map(socket -> keep(new TextSocket(socket, channel, queueBytes), channel))
+                .onSuccess(onOpen::accept)
+                .onFailure(trouble -> request.connection().close());
+    }
+
+    /** Pings a socket for as long as it is open. */
+    private TextSocket keep(TextSocket socket, Channel channel) {
+        FinishedHandshake.release(channel);
+        long millis =
+                Math.min(
+                        PushConnection.HEARTBEAT_MILLIS,
+                        Math.max(1, times.idle().toMillis() / PINGS_PER_TIMEOUT));
+        var pings =
+                channel.eventLoop()
+                        .scheduleAtFixedRate(socket::ping, millis, millis, TimeUnit.MILLISECONDS);
+        sockets.add(socket);
+        channel.closeFuture()
+                .addListener(
+                        gone -> {
+                            pings.cancel(false);
+                            sockets.remove(socket);
                         });
+        return socket;
     }
 
     /** Closes all WebSockets with the status "going away". */
     public void leave() {
-        new ArrayList<>(sockets).forEach(socket -> socket.close(GOING_AWAY, "the node stops"));
-    }
-
-    /** Returns the underlying Netty channel. */
-    public static Channel channel(HttpServerRequest request) {
-        return channel(request.connection());
+        new ArrayList<>(sockets)
+                .forEach(socket -> socket.close(TextSocket.CloseCode.GOING_AWAY, "the node stops"));
     }
 
     private static Channel channel(HttpConnection connection) {

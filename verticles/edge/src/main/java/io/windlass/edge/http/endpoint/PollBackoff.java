@@ -16,26 +16,14 @@ public final class PollBackoff {
     /** A stream counts as busy for this many polls after a large page. */
     private static final int BUSY_POLLS = 8;
 
-    /** Proxies and browsers take a connection for dead after half a minute. */
-    private static final long BEAT_MILLIS = 15_000;
-
     private final Followers followers = Followers.here();
     private long backoffMillis = MILLIS_MIN;
-    private long silentMillis;
     private int busyPolls;
 
     /** Takes note of the number of rows that a poll has brought. */
     public void polled(int rows) {
         busyPolls = rows >= Followers.ROWS_MIN ? BUSY_POLLS : Math.max(0, busyPolls - 1);
         backoffMillis = rows > 0 ? MILLIS_MIN : Math.min(MILLIS_MAX, 2 * backoffMillis);
-        silentMillis = rows > 0 ? 0 : silentMillis;
-    }
-
-    /** Whether the client needs a heartbeat now; true once for each period of silence. */
-    boolean takeBeat() {
-        boolean isDue = silentMillis >= BEAT_MILLIS;
-        silentMillis %= BEAT_MILLIS;
-        return isDue;
     }
 
     /** Runs an action after the pause. */
@@ -44,7 +32,6 @@ public final class PollBackoff {
                 busyPolls > 0
                         ? BUSY_MILLIS - System.currentTimeMillis() % BUSY_MILLIS
                         : quietMillis();
-        silentMillis += millis;
         followers.rest(millis, action);
     }
 

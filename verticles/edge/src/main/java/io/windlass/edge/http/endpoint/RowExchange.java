@@ -4,6 +4,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.windlass.edge.http.connection.EventStream;
 import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.request.Gate;
@@ -25,7 +26,6 @@ import java.util.function.Consumer;
  */
 final class RowExchange {
     private static final CharSequence LAST_EVENT = HttpHeaders.createOptimized("Last-Event-ID");
-    private static final Buffer BEAT = Buffer.buffer(":\n\n");
 
     private final EndpointHandler<?> handler;
     private final ListedRows.Shape shape;
@@ -34,6 +34,8 @@ final class RowExchange {
     private final HttpServerResponse response;
     private final long startNanos;
     private final PollBackoff pauses = new PollBackoff();
+    private Optional<EventStream> events = Optional.empty();
+    private Runnable onDrain = () -> {};
     private boolean isOnePage;
     private boolean hasBegun;
     private boolean isGone;
@@ -115,14 +117,13 @@ final class RowExchange {
         if (!hasBegun) {
             begin(reply, next.filter(any -> isOnePage));
         }
-        Buffer rows = page.in(format, shape);
         if (format == RowFormat.EVENTS) {
             follow(pages, query, page);
         } else if (next.isEmpty() || isOnePage) {
-            response.end(rows);
+            response.end(page.in(format, shape));
             handler.meter().answered(200, startNanos);
         } else {
-            write(rows);
+            write(page.in(format, shape));
             Runnable more = () -> Responder.attempt(response, () -> ask(pages, next.get()));
             whenWritable(() -> Followers.here().later(more));
         }
@@ -134,7 +135,7 @@ final class RowExchange {
             return;
         }
         pauses.polled(page.rows().size());
-        write(pauses.takeBeat() ? BEAT : page.in(format, shape));
+        events.orElseThrow().write(page.in(format, shape));
         Consumer<ListedRows> onPage =
                 next -> Responder.attempt(response, () -> follow(pages, query, next));
         Runnable more = () -> pages.follow(query, page, onPage, this::refuse);
@@ -149,10 +150,6 @@ final class RowExchange {
 
     private void begin(Reply reply, Optional<String> next) {
         hasBegun = true;
-        response.setChunked(true);
-        response.headers()
-                .set(HttpHeaders.CONTENT_TYPE, format.mediaType())
-                .set(HttpHeaders.CACHE_CONTROL, "no-store");
         if (!reply.positions().isEmpty()) {
             response.headers().add(Responder.POSITION, reply.position());
         }
@@ -160,18 +157,31 @@ final class RowExchange {
                 query ->
                         response.putHeader(
                                 "Link", "<" + request.path() + "?" + query + ">; rel=\"next\""));
-        write(format.head(shape));
+        if (format == RowFormat.EVENTS) {
+            EventStream stream = new EventStream(request);
+            events = Optional.of(stream);
+            stream.begin(this::drained, () -> isGone = true);
+            stream.heartbeat();
+        } else {
+            response.setChunked(true)
+                    .putHeader(HttpHeaders.CONTENT_TYPE, format.mediaType())
+                    .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+                    .drainHandler(room -> drained());
+            write(format.head(shape));
+        }
     }
 
     private void whenWritable(Runnable action) {
         if (response.writeQueueFull()) {
-            response.drainHandler(
-                    drained -> {
-                        response.drainHandler(null);
-                        Responder.attempt(response, action);
-                    });
+            onDrain = action;
         } else {
             action.run();
         }
+    }
+
+    private void drained() {
+        Runnable action = onDrain;
+        onDrain = () -> {};
+        Responder.attempt(response, action);
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.edge.http.endpoint;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.http.connection.EventStream;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.kernel.answer.Document;
 import java.util.Arrays;
@@ -45,21 +46,11 @@ enum RowFormat {
             rows.forEach(row -> out.appendString(ListedRows.text("text", row)));
         }
     },
-    /** Server-sent events (HTML Living Standard, section 9.2), which continue with new rows. */
-    EVENTS("text/event-stream", "") {
-        /** An SSE comment, so that the client gets a response before the first event. */
-        @Override
-        Buffer head(ListedRows.Shape shape) {
-            return Buffer.buffer(":\n\n");
-        }
-
+    /** Server-sent events, which continue with new rows. */
+    EVENTS(EventStream.MEDIA_TYPE, "") {
         @Override
         void write(ListedRows.Shape shape, List<? extends Document> rows, Buffer out) {
-            JsonWriter.writeAll(
-                    out,
-                    rows,
-                    row -> "id: " + ListedRows.text(ListedRows.CUT, row) + "\ndata: ",
-                    "\n\n");
+            EventStream.render(out, rows, row -> ListedRows.text(ListedRows.CUT, row));
         }
     };
 

@@ -2,8 +2,8 @@ package io.windlass.edge.http.pages;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.ServerWebSocket;
 import io.windlass.edge.http.connection.Connections;
+import io.windlass.edge.http.connection.TextSocket;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.json.JsonWriter;
@@ -39,25 +39,26 @@ final class LiveHandler implements HttpHandler {
         } else if (sockets >= SOCKETS_MAX) {
             request.response().setStatusCode(503).putHeader("Retry-After", "10").end();
         } else {
-            connections.upgrade(request).onSuccess(this::feed);
+            connections.upgrade(request, 0, this::feed);
         }
     }
 
-    private void feed(ServerWebSocket socket) {
+    private void feed(TextSocket socket) {
         sockets++;
         push(socket);
         long timer = vertx.setPeriodic(EVERY_MILLIS, tick -> push(socket));
-        socket.closeHandler(
-                closed -> {
+        socket.begin(
+                () -> {},
+                () -> {
                     sockets--;
                     vertx.cancelTimer(timer);
                 });
-        socket.exceptionHandler(broken -> socket.close());
     }
 
-    private void push(ServerWebSocket socket) {
-        if (!socket.writeQueueFull()) {
-            socket.writeTextMessage(JsonWriter.write(status.live()).toString());
+    private void push(TextSocket socket) {
+        if (!socket.isFull()) {
+            socket.send(JsonWriter.write(status.live()).getBytes());
+            socket.flush();
         }
     }
 }

@@ -1,16 +1,12 @@
 package io.windlass.edge.http.push;
 
-import io.netty.channel.Channel;
-import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.connection.Connections;
+import io.windlass.edge.http.connection.EventStream;
+import io.windlass.edge.http.connection.PushConnection;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.Responder;
-import io.windlass.edge.node.signals.LiveConnection;
-import io.windlass.edge.node.signals.LiveConnections;
-import io.windlass.edge.node.signals.LiveEvents;
-import io.windlass.edge.node.signals.LiveSocket;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.signal.OpenDesk;
@@ -32,7 +28,7 @@ record ConversationHandler<S>(
         Verb.Converse<S> verb,
         Consumer<Consumer<Optional<OpenDesk>>> desks,
         Connections connections,
-        LiveConnections live,
+        Conversations live,
         int messageBytesMax)
         implements HttpHandler {
 
@@ -58,27 +54,27 @@ record ConversationHandler<S>(
             // The client has already disconnected, so a close handler would never run.
             return;
         } else if (request.canUpgradeToWebSocket()) {
-            OpenDesk desk = found.get();
-            Channel channel = Connections.channel(request);
-            connections
-                    .upgrade(request)
-                    .onSuccess(
-                            socket ->
-                                    begin(
-                                            new LiveSocket(channel, socket, desk, messageBytesMax),
-                                            read,
-                                            desk))
-                    .onFailure(trouble -> request.connection().close());
+            // One write is in flight at a time: a slow client gets the newest state, not a backlog.
+            connections.upgrade(
+                    request,
+                    0,
+                    socket -> {
+                        LiveConnection client = begin(socket, read, found.get());
+                        socket.read(messageBytesMax, message -> client.hear(socket, message));
+                    });
         } else if (request.method().equals(HttpMethod.HEAD)) {
             request.response().end();
         } else {
-            Vertx vertx = Vertx.currentContext().owner();
-            begin(new LiveEvents(vertx, request.response(), found.get()), read, found.get());
+            EventStream events = new EventStream(request);
+            events.heartbeat();
+            begin(events, read, found.get());
         }
     }
 
-    private void begin(LiveConnection connection, Request read, OpenDesk desk) {
-        live.begin(connection, verb.opening().open(desk.desk(), read, connection));
+    private LiveConnection begin(PushConnection connection, Request read, OpenDesk desk) {
+        LiveConnection client = new LiveConnection(connection, desk);
+        client.begin(verb.opening().open(desk.desk(), read, client), live.opened(connection));
         desk.wake();
+        return client;
     }
 }

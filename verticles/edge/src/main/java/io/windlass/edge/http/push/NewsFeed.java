@@ -1,6 +1,6 @@
 package io.windlass.edge.http.push;
 
-import io.vertx.core.Vertx;
+import io.windlass.edge.http.connection.PushConnection;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.partition.Watch;
@@ -13,18 +13,15 @@ import java.util.function.Function;
  * reading are coalesced. Used on the connection's event loop.
  */
 final class NewsFeed {
-    /** The heartbeat interval; proxies and browsers drop a connection that is idle for 30 s. */
-    private static final long BEAT_MILLIS = 15_000;
 
-    private final NewsLine line;
+    private final PushConnection line;
     private final Rendering rendering;
-    private final Vertx vertx = Vertx.currentContext().owner();
     private Watch watch;
     private boolean isWaiting;
     private boolean hasEnded;
 
     /** {@code rendering} is shared by all feeds of the event loop. */
-    NewsFeed(NewsLine line, Rendering rendering) {
+    NewsFeed(PushConnection line, Rendering rendering) {
         this.line = line;
         this.rendering = rendering;
     }
@@ -32,12 +29,10 @@ final class NewsFeed {
     /** Starts the feed; {@code watcher} creates the watch from the update callback. */
     void begin(Function<Consumer<List<Document>>, Watch> watcher) {
         watch = watcher.apply(this::send);
-        long timer = vertx.setPeriodic(BEAT_MILLIS, beat -> beat());
-        line.listen(
+        line.begin(
                 this::onDrained,
                 () -> {
                     hasEnded = true;
-                    vertx.cancelTimer(timer);
                     watch.end();
                 });
     }
@@ -47,14 +42,15 @@ final class NewsFeed {
             return;
         }
         if (news.isEmpty()) {
-            line.end();
+            line.fail();
             return;
         }
         try {
             news.forEach(message -> line.send(rendering.of(message)));
+            line.flush();
         } catch (RuntimeException | Error exception) {
             InternalErrors.HTTP.add(exception);
-            line.end();
+            line.fail();
             return;
         }
         if (line.isFull()) {
@@ -68,12 +64,6 @@ final class NewsFeed {
         if (isWaiting) {
             isWaiting = false;
             watch.next();
-        }
-    }
-
-    private void beat() {
-        if (!line.isFull()) {
-            line.beat();
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.windlass.edge.http.push;
 
-import io.vertx.core.buffer.Buffer;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.kernel.answer.Document;
 
@@ -10,11 +9,11 @@ import io.windlass.kernel.answer.Document;
  */
 final class Rendering {
     private Document newest;
-    private Buffer text;
+    private byte[] text;
 
-    Buffer of(Document message) {
+    byte[] of(Document message) {
         if (message != newest) {
-            text = JsonWriter.write(message);
+            text = JsonWriter.write(message).getBytes();
             newest = message;
         }
         return text;

@@ -3,6 +3,8 @@ package io.windlass.edge.http.push;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.connection.Connections;
+import io.windlass.edge.http.connection.EventStream;
+import io.windlass.edge.http.connection.PushConnection;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.http.handler.SharedHttp;
@@ -29,6 +31,7 @@ public record WatchHandler<S>(
         Connections connections,
         Rendering rendering)
         implements HttpHandler {
+    private static final int QUEUE_BYTES = 64 * 1_024;
 
     /** Creates the handler for a watch endpoint. */
     public static <S> WatchHandler<S> of(
@@ -78,21 +81,18 @@ public record WatchHandler<S>(
             return;
         }
         if (request.canUpgradeToWebSocket()) {
-            connections
-                    .upgrade(request)
-                    .onSuccess(socket -> begin(new NewsLine.OfSocket(socket), watching))
-                    .onFailure(trouble -> request.connection().close());
+            connections.upgrade(request, QUEUE_BYTES, socket -> begin(socket, watching));
         } else {
-            NewsLine events = NewsLine.OfEvents.on(request.response());
+            EventStream events = new EventStream(request);
             if (request.method().equals(HttpMethod.HEAD)) {
-                events.end();
+                request.response().end();
             } else {
                 begin(events, watching);
             }
         }
     }
 
-    private void begin(NewsLine line, Verb.Watching<S> watching) {
+    private void begin(PushConnection line, Verb.Watching<S> watching) {
         new NewsFeed(line, rendering).begin(onNews -> service.watch(feature, watching, onNews));
     }
 }

@@ -3,8 +3,8 @@
  * rows, or take part in a conversation.
  *
  * <pre>
- *   StreamReader --> WatchHandler -------> NewsFeed --> NewsLine      rows that change
- *        \---------> ConversationHandler --> edge.live                signals between clients
+ *   StreamReader --> WatchHandler ---------> NewsFeed          rows that change
+ *        \---------> ConversationHandler --> LiveConnection    signals between clients
  * </pre>
  */
 package io.windlass.edge.http.push;

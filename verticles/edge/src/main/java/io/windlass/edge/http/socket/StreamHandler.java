@@ -1,6 +1,5 @@
 package io.windlass.edge.http.socket;
 
-import io.netty.channel.Channel;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Callers;
@@ -49,10 +48,9 @@ public final class StreamHandler implements HttpHandler {
             return;
         }
         StreamService service = new StreamService(handlers, ((Gate.Entry.In) entry).caller());
-        Channel channel = Connections.channel(request);
-        connections
-                .upgrade(request)
-                .onSuccess(socket -> new StreamSocket(channel, socket, service, limits).begin())
-                .onFailure(trouble -> request.connection().close());
+        connections.upgrade(
+                request,
+                limits.queueBytes(),
+                socket -> new StreamSocket(socket, service, limits).begin());
     }
 }

@@ -1,10 +1,7 @@
 package io.windlass.edge.http.socket;
 
-import io.netty.channel.Channel;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.ServerWebSocket;
-import io.vertx.core.http.WebSocketFrame;
+import io.windlass.edge.http.connection.TextSocket;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.kernel.answer.Document;
@@ -16,31 +13,20 @@ import java.nio.charset.StandardCharsets;
  * One WebSocket: many requests in flight, answered as they are done, in any order.
  *
  * <p>Reading pauses while too many requests are in flight or the write queue is full; the socket is
- * closed if the queue stays full. Close codes (RFC 6455, section 7.4.1): 1003 a binary message,
- * 1007 not UTF-8, 1008 a client that does not read, 1009 a message that is too large. Used on the
- * connection's loop.
+ * closed if the queue stays full. Used on the connection's loop.
  */
 final class StreamSocket implements Subscriptions.Outlet {
-    private static final short BINARY = 1003;
-    private static final short NOT_UTF8 = 1007;
-    private static final short SLOW = 1008;
-    private static final short TOO_LARGE = 1009;
     private static final long NO_TIMER = -1;
 
-    private final Channel channel;
-    private final ServerWebSocket socket;
+    private final TextSocket socket;
     private final StreamService service;
     private final StreamLimits limits;
     private final Vertx vertx;
-    private Buffer message = Buffer.buffer(0);
     private int inFlight;
     private boolean isPaused;
-    private boolean isClosed;
     private long slowTimer = NO_TIMER;
 
-    StreamSocket(
-            Channel channel, ServerWebSocket socket, StreamService service, StreamLimits limits) {
-        this.channel = channel;
+    StreamSocket(TextSocket socket, StreamService service, StreamLimits limits) {
         this.socket = socket;
         this.service = service;
         this.limits = limits;
@@ -48,35 +34,13 @@ final class StreamSocket implements Subscriptions.Outlet {
     }
 
     void begin() {
-        socket.setWriteQueueMaxSize(limits.queueBytes());
-        socket.frameHandler(this::frame);
-        socket.drainHandler(drained -> applyBackPressure());
-        socket.closeHandler(gone -> closed());
-        socket.exceptionHandler(trouble -> {});
-    }
-
-    private void frame(WebSocketFrame frame) {
-        if (isClosed || !(frame.isText() || frame.isBinary() || frame.isContinuation())) {
-            return;
-        }
-        Buffer data = frame.binaryData();
-        if (frame.isBinary()) {
-            close(BINARY, "send text");
-        } else if (message.length() + data.length() > limits.messageBytes()) {
-            close(TOO_LARGE, "a message may have " + limits.messageBytes() + " bytes");
-        } else {
-            message.appendBuffer(data);
-            if (frame.isFinal()) {
-                byte[] bytes = message.getBytes();
-                message = Buffer.buffer(0);
-                message(bytes);
-            }
-        }
+        socket.begin(this::applyBackPressure, this::stopTimer);
+        socket.read(limits.messageBytes(), this::message);
     }
 
     private void message(byte[] bytes) {
         if (!isUtf8(bytes)) {
-            close(NOT_UTF8, "a message must be UTF-8");
+            socket.close(TextSocket.CloseCode.NOT_UTF8, "a message must be UTF-8");
             return;
         }
         inFlight++;
@@ -86,47 +50,50 @@ final class StreamSocket implements Subscriptions.Outlet {
 
     private void answer(StreamAnswer answer) {
         inFlight--;
-        if (answer.equals(StreamAnswer.NONE)) {
-            applyBackPressure();
-        } else if (!isClosed) {
-            socket.writeTextMessage(text(answer));
-            applyBackPressure();
+        if (!answer.equals(StreamAnswer.NONE)) {
+            socket.send(text(answer));
+            socket.flush();
         }
+        applyBackPressure();
     }
 
     @Override
     public void send(Document message) {
-        if (!isClosed) {
-            socket.writeTextMessage(JsonWriter.write(message).toString(StandardCharsets.UTF_8));
-            applyBackPressure();
-        }
+        socket.send(JsonWriter.write(message).getBytes());
+        socket.flush();
+        applyBackPressure();
     }
 
     @Override
     public boolean isFull() {
-        return socket.writeQueueFull();
+        return socket.isFull();
     }
 
     @Override
     public boolean isClosed() {
-        return isClosed;
+        return socket.isClosed();
     }
 
-    private static String text(StreamAnswer answer) {
+    private static byte[] text(StreamAnswer answer) {
         try {
-            return JsonWriter.write(answer).toString(StandardCharsets.UTF_8);
+            return JsonWriter.write(answer).getBytes();
         } catch (RuntimeException | Error exception) {
             InternalErrors.HTTP.add(exception);
-            return JsonWriter.write(StreamAnswer.failed(answer.id()))
-                    .toString(StandardCharsets.UTF_8);
+            return JsonWriter.write(StreamAnswer.failed(answer.id())).getBytes();
         }
     }
 
     /** Pauses or resumes reading, and starts or stops the slow-client timer. */
     private void applyBackPressure() {
-        boolean isFull = socket.writeQueueFull();
+        if (socket.isClosed()) {
+            return;
+        }
+        boolean isFull = socket.isFull();
         if (isFull && slowTimer == NO_TIMER) {
-            slowTimer = vertx.setTimer(limits.slow().toMillis(), tooLong -> slow());
+            slowTimer =
+                    vertx.setTimer(
+                            limits.slow().toMillis(),
+                            tooLong -> socket.abort(TextSocket.CloseCode.POLICY, "slow-reader"));
         } else if (!isFull) {
             stopTimer();
         }
@@ -138,26 +105,6 @@ final class StreamSocket implements Subscriptions.Outlet {
             isPaused = false;
             socket.resume();
         }
-    }
-
-    /**
-     * Closes the Netty channel directly, because a close through Vert.x would queue behind the data
-     * that the client is not reading.
-     */
-    private void slow() {
-        slowTimer = NO_TIMER;
-        close(SLOW, "slow-reader");
-        channel.unsafe().close(channel.voidPromise());
-    }
-
-    private void close(short code, String reason) {
-        isClosed = true;
-        socket.close(code, reason);
-    }
-
-    private void closed() {
-        isClosed = true;
-        stopTimer();
     }
 
     private void stopTimer() {

@@ -8,13 +8,13 @@ import java.util.concurrent.atomic.LongAdder;
 /** Process-wide counts of live connections and their traffic. Any thread. */
 public final class LiveMeters {
     /** The open connections. */
-    static final LongAdder CONNECTIONS = new LongAdder();
+    public static final LongAdder CONNECTIONS = new LongAdder();
 
     /** Messages to their clients. */
-    static final LongAdder MESSAGES = new LongAdder();
+    public static final LongAdder MESSAGES = new LongAdder();
 
     /** Writes to connections. */
-    static final LongAdder WRITES = new LongAdder();
+    public static final LongAdder WRITES = new LongAdder();
 
     /** Dropped batches of signals. */
     static final LongAdder LOST = new LongAdder();

@@ -1,8 +1,8 @@
 /**
- * Routes signals between event loops and nodes, and delivers them to connected clients.
+ * Routes signals between event loops and nodes.
  *
  * <pre>
- *   LiveSocket ==frames==> DeskRun ==batches==> ViewRun
+ *   connection ==frames==> DeskRun ==batches==> ViewRun
  *   of a client            one for each         on the loop of a partition
  *                          event loop           that this node leads
  * </pre>

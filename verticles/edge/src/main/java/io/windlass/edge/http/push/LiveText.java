@@ -1,4 +1,4 @@
-package io.windlass.edge.node.signals;
+package io.windlass.edge.http.push;
 
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.kernel.answer.Document;

@@ -1,0 +1,117 @@
+package io.windlass.edge.http.connection;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.windlass.edge.json.JsonWriter;
+import io.windlass.kernel.answer.Document;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Server-sent events (HTML Living Standard, section 9.2), with a heartbeat and an end at shutdown.
+ */
+public final class EventStream implements PushConnection {
+    public static final String MEDIA_TYPE = "text/event-stream";
+
+    private static final String DATA = "data: ";
+    private static final String END = "\n\n";
+
+    private final HttpServerRequest request;
+    private final HttpServerResponse response;
+    private Buffer waiting = Buffer.buffer(0);
+    private Runnable onClose = () -> {};
+    private boolean isClosed;
+
+    /** Sets the headers of the response, which begins with the first write. */
+    public EventStream(HttpServerRequest request) {
+        this.request = request;
+        this.response =
+                request.response()
+                        .setChunked(true)
+                        .putHeader(HttpHeaders.CONTENT_TYPE, MEDIA_TYPE)
+                        .putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+    }
+
+    /**
+     * Appends an event with an id for each document, for a later {@link #write} to any number of
+     * clients.
+     */
+    public static void render(
+            Buffer out, List<? extends Document> documents, Function<Document, String> id) {
+        JsonWriter.writeAll(out, documents, one -> "id: " + id.apply(one) + "\n" + DATA, END);
+    }
+
+    @Override
+    public void begin(Runnable onDrain, Runnable whenClosed) {
+        Vertx vertx = Vertx.currentContext().owner();
+        long heartbeats = vertx.setPeriodic(HEARTBEAT_MILLIS, timer -> heartbeat());
+        onClose =
+                () -> {
+                    vertx.cancelTimer(heartbeats);
+                    whenClosed.run();
+                };
+        response.exceptionHandler(trouble -> {});
+        response.drainHandler(drained -> onDrain.run());
+        response.closeHandler(gone -> closed());
+        request.connection().shutdownHandler(stopping -> sendAway());
+    }
+
+    /** Writes an empty comment, which also gives the client a response before the first event. */
+    public void heartbeat() {
+        if (!isFull()) {
+            response.write(":" + END);
+        }
+    }
+
+    @Override
+    public void send(byte[] head, byte[] tail) {
+        waiting.appendString(DATA).appendBytes(head).appendBytes(tail).appendString(END);
+    }
+
+    @Override
+    public void flush() {
+        Buffer events = waiting;
+        waiting = Buffer.buffer(0);
+        write(events);
+    }
+
+    /** Writes events that {@link #render} has made. */
+    public void write(Buffer events) {
+        if (!isClosed && events.length() > 0) {
+            response.write(events);
+        }
+    }
+
+    @Override
+    public boolean isFull() {
+        return isClosed || response.writeQueueFull();
+    }
+
+    @Override
+    public void fail() {
+        end("");
+    }
+
+    @Override
+    public void sendAway() {
+        end("retry: " + TimeUnit.SECONDS.toMillis(RECONNECT_SECONDS) + END);
+    }
+
+    private void end(String last) {
+        if (!isClosed) {
+            closed();
+            response.end(last);
+        }
+    }
+
+    private void closed() {
+        if (!isClosed) {
+            isClosed = true;
+            onClose.run();
+        }
+    }
+}
