@@ -116,7 +116,8 @@ final class Node {
                 });
         live.join(service, features);
         live.register(registry);
-        OutboundWiring out = new OutboundWiring(vertx, service, config.http().isPrivate());
+        OutboundWiring out =
+                new OutboundWiring(vertx, service, features, config.http().isPrivate());
         this.metrics = metrics(out);
         out.open(metrics.outside(), machine.clock());
         this.ports = ports();
@@ -158,8 +159,7 @@ final class Node {
     }
 
     private NodeMetrics metrics(OutboundWiring out) {
-        return new NodeMetrics(
-                config, vertx, registry, out.calls(features), disk.root(), this::link, partitions);
+        return new NodeMetrics(config, vertx, registry, out, disk.root(), this::link, partitions);
     }
 
     private ReplicaLink link(int number) {

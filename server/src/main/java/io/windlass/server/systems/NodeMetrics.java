@@ -31,7 +31,7 @@ public final class NodeMetrics {
     /**
      * Creates the store before the node starts.
      *
-     * @param outside sends the alerts' calls to external services and local endpoints
+     * @param out connects the alerts with the log and with external services
      * @param root the data directory
      * @param links the links to the other nodes, by link number
      * @param partitions provides the current leader
@@ -40,12 +40,13 @@ public final class NodeMetrics {
             NodeConfig config,
             Vertx vertx,
             PrometheusMeterRegistry registry,
-            Outside outside,
+            OutboundWiring out,
             Path root,
             IntFunction<ReplicaLink> links,
             NodePartitions partitions) {
         this.config = config;
         this.registry = registry;
+        Outside outside = out.calls();
         ClusterPeers nodes =
                 config.peers().neighbours(links, () -> partitions.leader(GroupKind.METRICS));
         this.metrics =
@@ -54,7 +55,7 @@ public final class NodeMetrics {
                         root.resolve(DIRECTORY),
                         config.metrics().series(),
                         new RemoteOutputs.Goals(nodes, config.metrics().forward()));
-        this.alerts = new NodeAlerts(vertx, metrics, outside, config.ways());
+        this.alerts = new NodeAlerts(vertx, metrics, out.alertEntries(), outside, config.ways());
         this.topics = config.metrics().topics(vertx, outside, nodes.node());
         metrics.register(registry);
     }

@@ -6,9 +6,12 @@ import io.windlass.edge.node.outbound.HttpCalls;
 import io.windlass.edge.node.outbound.NodeCalls;
 import io.windlass.edge.node.outbound.OutsideCalls;
 import io.windlass.edge.node.routing.NodeService;
+import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.Clock;
+import io.windlass.metrics.alerting.Entries;
+import io.windlass.metrics.alertstore.AlertsFeature;
 import java.util.List;
 
 /**
@@ -16,14 +19,33 @@ import java.util.List;
  *
  * @param isPrivate whether the node listens on loopback only, which lets it call private addresses
  */
-public record OutboundWiring(Vertx vertx, NodeService service, boolean isPrivate) {
+public record OutboundWiring(
+        Vertx vertx, NodeService service, List<Feature<?>> features, boolean isPrivate) {
     /** Calls to other programs and to the systems of the node. */
-    public Outside calls(List<Feature<?>> features) {
-        return new OutsideCalls(new HttpCalls(vertx, isPrivate), new NodeCalls(features, service));
+    public Outside calls() {
+        return new OutsideCalls(
+                new HttpCalls(vertx, isPrivate),
+                new NodeCalls(features, service),
+                WebhooksFeature::call);
     }
 
     /** Starts executing the partitions' outbound calls. */
     public void open(Outside outside, Clock clock) {
         EffectRuns.begin(vertx, service.desks()::partitions, outside, clock);
+    }
+
+    /** The alert state, which the node's feature of alerts keeps on the log. */
+    Entries alertEntries() {
+        return new Entries(
+                (plan, onReply) -> service.run(alerts(), plan, onReply),
+                vertx.getOrCreateContext());
+    }
+
+    private AlertsFeature alerts() {
+        return features.stream()
+                .filter(AlertsFeature.class::isInstance)
+                .map(AlertsFeature.class::cast)
+                .findFirst()
+                .orElseThrow();
     }
 }

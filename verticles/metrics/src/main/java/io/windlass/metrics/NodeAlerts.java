@@ -9,6 +9,7 @@ import io.windlass.edge.request.Gate;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.effect.RoundCall;
 import io.windlass.metrics.alerting.AlertRounds;
+import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alerting.NotifierSettings;
 import io.windlass.metrics.alerting.SampleSink;
 import io.windlass.metrics.alerting.Samples;
@@ -36,12 +37,13 @@ public final class NodeAlerts implements Samples {
      *
      * @param outside to other programs and to the systems of the node
      */
-    public NodeAlerts(Vertx vertx, Metrics metrics, Outside outside, NotifierSettings ways) {
+    public NodeAlerts(
+            Vertx vertx, Metrics metrics, Entries entries, Outside outside, NotifierSettings ways) {
         this.vertx = vertx;
         this.samples = new RuleSamples(metrics.stores());
         this.forwarder = metrics.forwarder();
         this.outside = outside;
-        this.rounds = new AlertRounds(vertx, outside, this, ways);
+        this.rounds = new AlertRounds(vertx, entries, outside, this, ways);
         this.led = new LeaderScrapes(vertx, metrics.scrapes(), metrics.nodes(), scrapeNotes());
     }
 

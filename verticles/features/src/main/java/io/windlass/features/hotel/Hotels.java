@@ -13,6 +13,7 @@ import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
+import io.windlass.kernel.webhook.WebhookOutbox;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
@@ -54,8 +55,7 @@ final class Hotels implements ChannelState {
     /** Drafts by the time of their expiry or removal. */
     final SortedRecords<Reservation> byEnd;
 
-    final Records<Long, Tidings> tidings;
-    final SortedRecords<Tidings> tidingsByTime;
+    final WebhookOutbox<Long, Tidings> tidings;
     final Arrivals stays = new Arrivals();
     final DecidedIds keys;
     private final Channels channels;
@@ -69,8 +69,7 @@ final class Hotels implements ChannelState {
         this.reservations = Reservation.ROWS.in(source);
         this.byHotel = roomTypes.sortedBy(RoomType::hotel);
         this.byEnd = reservations.sortedBy(Hotels::end);
-        this.tidings = Tidings.ROWS.in(source);
-        this.tidingsByTime = tidings.sortedBy(one -> one.retry().nextNanos());
+        this.tidings = new WebhookOutbox<>(Tidings.ROWS.in(source));
         reservations.follow(stays);
         this.keys = new DecidedIds(source, KEYS);
         this.channels = CHANNELS.in(source);

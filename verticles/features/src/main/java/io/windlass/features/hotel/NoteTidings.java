@@ -10,10 +10,7 @@ import io.windlass.kernel.rule.Outcome;
 record NoteTidings(long sequence, int attempt, boolean isDone) implements HotelCommand {
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {
-        return state.tidings
-                        .find(sequence)
-                        .filter(one -> one.retry().attempts() == attempt)
-                        .isPresent()
+        return state.tidings.awaits(sequence, attempt)
                 ? Outcome.logged(new TidingsNoted(this))
                 : Outcome.answered(Answer.done(out -> {}));
     }

@@ -3,11 +3,12 @@ package io.windlass.features.hotel;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.hotel.Reservation.Status;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.effect.NodeCall;
+import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.webhook.WebhookOutbox;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -18,13 +19,10 @@ import java.util.Optional;
  * @param sequence the sequence of the event that caused it
  * @param event the event name
  */
-record Tidings(long sequence, Reservation.Id reservation, String event, Retry retry) {
+record Tidings(long sequence, Reservation.Id reservation, String event, Retry retry)
+        implements WebhookOutbox.Pending<Tidings> {
     static final RecordTable<Long, Tidings> ROWS =
             RecordTable.of("reservation-tidings", Long.class, Tidings.class);
-
-    /** Delivery is retried for a day. */
-    static final Retry.Plan PLAN =
-            new Retry.Plan(1_000_000_000L, 600_000_000_000L, 200, 86_400_000_000_000L);
 
     private static final int AT_ONCE = 100;
 
@@ -44,7 +42,7 @@ record Tidings(long sequence, Reservation.Id reservation, String event, Retry re
 
     /** The deliveries that are due. */
     static List<Effect<Hotels>> effects(Hotels committed, long nowNanos) {
-        return committed.tidingsByTime.between(0, nowNanos, AT_ONCE).stream()
+        return committed.tidings.due(nowNanos, AT_ONCE).stream()
                 .map(one -> one.effect(committed))
                 .toList();
     }
@@ -55,11 +53,9 @@ record Tidings(long sequence, Reservation.Id reservation, String event, Retry re
         return new Effect<>(
                 sequence + "/" + attempt,
                 () ->
-                        NodeCall.announce(
+                        new Announcement(
                                 reservation.tenant(), messageId(), event, booking(committed)),
-                result ->
-                        new NoteTidings(
-                                sequence, attempt, result.isSuccess() || result.isRefusal()));
+                result -> new NoteTidings(sequence, attempt, WebhookOutbox.isFinal(result)));
     }
 
     private Document booking(Hotels committed) {
@@ -75,7 +71,8 @@ record Tidings(long sequence, Reservation.Id reservation, String event, Retry re
         return hex.toHexDigits(hash.high()) + hex.toHexDigits(hash.low()) + "-" + event;
     }
 
-    Tidings again(long nowNanos) {
-        return new Tidings(sequence, reservation, event, retry.again(nowNanos, PLAN));
+    @Override
+    public Tidings with(Retry next) {
+        return new Tidings(sequence, reservation, event, next);
     }
 }

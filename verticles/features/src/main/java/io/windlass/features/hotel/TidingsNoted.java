@@ -10,13 +10,7 @@ import io.windlass.kernel.rule.Moment;
 record TidingsNoted(NoteTidings cause) implements HotelEvent {
     @Override
     public void evolve(Hotels state, Moment moment) {
-        Tidings again =
-                state.tidings.find(cause.sequence()).orElseThrow().again(moment.timeNanos());
-        if (cause.isDone() || again.retry().isOver()) {
-            state.tidings.remove(cause.sequence());
-        } else {
-            state.tidings.put(again);
-        }
+        state.tidings.attempted(cause.sequence(), cause.isDone(), moment.timeNanos());
     }
 
     @Override

@@ -1,9 +1,13 @@
 package io.windlass.features.webhooks;
 
+import io.windlass.base.wire.Timestamps;
+import io.windlass.kernel.effect.HttpCall;
+import io.windlass.kernel.effect.JsonText;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.webhook.StandardWebhooks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -96,5 +100,19 @@ record Webhook(Id id, Wish wish, long number, String secret) {
             return new Book(
                     tenant, webhookIds.stream().filter(one -> !one.equals(webhookId)).toList());
         }
+    }
+
+    /** The signed request that delivers {@code news} at this time. */
+    HttpCall request(Delivery.News news, long nowNanos) {
+        String body =
+                "{\"type\":"
+                        + JsonText.quoted(news.event())
+                        + ",\"timestamp\":\""
+                        + Timestamps.format(news.timeNanos())
+                        + "\",\"data\":"
+                        + news.data()
+                        + "}";
+        return StandardWebhooks.post(
+                wish.url(), secret, news.messageId(), nowNanos / 1_000_000_000, body);
     }
 }

@@ -9,7 +9,6 @@ import static io.windlass.kernel.record.RecordEndpoint.post;
 
 import io.windlass.features.webhooks.WebhooksCommand.PutWebhook;
 import io.windlass.kernel.answer.Answer.Success;
-import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
@@ -18,12 +17,14 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
+import io.windlass.kernel.webhook.StandardWebhooks;
 import java.util.List;
 import java.util.Optional;
 
 /** The endpoints of webhooks. */
 final class WebhooksEndpoints {
     private static final String ALL = "/v1/webhooks";
+    static final String ANNOUNCEMENTS = ALL + "/announcements";
     private static final String WEBHOOK = ALL + "/{webhook_id}";
     private static final String DELIVERIES = WEBHOOK + "/deliveries";
 
@@ -63,11 +64,7 @@ final class WebhooksEndpoints {
                                 WRITE,
                                 "Sends a message to a webhook again")
                         .submits(WebhooksCommand.Resend.class, WebhooksEvent.Again.class),
-                post(
-                                1_007,
-                                NodeCall.ANNOUNCEMENTS,
-                                WRITE,
-                                "Tells the webhooks that something has happened")
+                post(1_007, ANNOUNCEMENTS, WRITE, "Tells the webhooks that something has happened")
                         .submits(WebhooksCommand.Announce.class, WebhooksEvent.Receipt.class));
     }
 
@@ -76,6 +73,7 @@ final class WebhooksEndpoints {
         return Read.good(
                 new Verb.Intent<>(
                         Route.lowest(request.tenant()),
-                        new PutWebhook(made.webhook(), made.wish(), Signature.secret(entropy))));
+                        new PutWebhook(
+                                made.webhook(), made.wish(), StandardWebhooks.secret(entropy))));
     }
 }

@@ -1,6 +1,8 @@
 package io.windlass.features.webhooks;
 
+import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
+import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
@@ -93,7 +95,7 @@ public final class WebhooksFeature implements Feature<Webhooks> {
         int attempt = delivery.retry().attempts();
         return new Effect<>(
                 delivery.webhook() + "/" + delivery.id().deliveryId() + "/" + attempt,
-                () -> Signature.sign(delivery.news(), webhook, nowNanos),
+                () -> webhook.request(delivery.news(), nowNanos),
                 result ->
                         new WebhooksCommand.NoteAttempt(
                                 delivery.id(), attempt, result.isSuccess(), words(result)));
@@ -102,5 +104,17 @@ public final class WebhooksFeature implements Feature<Webhooks> {
     private static String words(CallResult result) {
         String words = result.words();
         return words.substring(0, Math.min(words.length(), Delivery.RESULT_CHARS_MAX));
+    }
+
+    /** The request that hands an announcement to this feature. */
+    public static NodeCall call(Announcement announcement) {
+        return new NodeCall(
+                announcement.tenant(),
+                "POST " + WebhooksEndpoints.ANNOUNCEMENTS,
+                out -> {
+                    out.text("message_id", announcement.id());
+                    out.text("event", announcement.event());
+                    out.object("data", announcement.data());
+                });
     }
 }

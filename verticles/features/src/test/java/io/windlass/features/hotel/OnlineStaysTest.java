@@ -3,8 +3,9 @@ package io.windlass.features.hotel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.webhooks.WebhooksFeature;
+import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.JsonText;
-import io.windlass.kernel.effect.NodeCall;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,11 @@ class OnlineStaysTest {
 
         List<String> announced =
                 Tidings.effects(house.committed(), Long.MAX_VALUE - 1).stream()
-                        .map(effect -> JsonText.of(((NodeCall) effect.call()).body()))
+                        .map(
+                                effect ->
+                                        JsonText.of(
+                                                WebhooksFeature.call((Announcement) effect.call())
+                                                        .body()))
                         .toList();
 
         assertEquals(2, announced.size());

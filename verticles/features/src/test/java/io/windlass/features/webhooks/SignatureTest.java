@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.windlass.kernel.effect.HttpCall;
+import io.windlass.kernel.webhook.StandardWebhooks;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,10 +14,16 @@ class SignatureTest {
     /** The example of the specification's own libraries. */
     @Test
     void theSignatureIsThatOfStandardWebhooks() {
-        String signed = "msg_p5jXN8AQM9LWM0D4loKWxJek.1614265330.{\"test\": 2432232314}";
+        HttpCall call =
+                StandardWebhooks.post(
+                        "http://127.0.0.1/",
+                        SECRET,
+                        "msg_p5jXN8AQM9LWM0D4loKWxJek",
+                        1_614_265_330,
+                        "{\"test\": 2432232314}");
         assertEquals(
                 "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=",
-                Signature.signature(SECRET, signed));
+                call.headers().get("webhook-signature"));
     }
 
     @Test
@@ -28,8 +35,8 @@ class SignatureTest {
                         1,
                         SECRET);
         Delivery.News news = new Delivery.News(7, 0, "a", "{\"x\":1}");
-        HttpCall first = Signature.sign(news, webhook, 5_000_000_000L);
-        HttpCall second = Signature.sign(news, webhook, 6_000_000_000L);
+        HttpCall first = webhook.request(news, 5_000_000_000L);
+        HttpCall second = webhook.request(news, 6_000_000_000L);
         assertEquals(
                 "{\"type\":\"a\",\"timestamp\":\"1970-01-01T00:00:00.000000000Z\","
                         + "\"data\":{\"x\":1}}",

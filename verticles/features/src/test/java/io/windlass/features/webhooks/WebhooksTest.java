@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonMembers;
@@ -73,7 +74,9 @@ class WebhooksTest {
     @Test
     void whatASystemAnnouncesIsAnObjectAsTheEndpointWantsIt() {
         NodeCall call =
-                NodeCall.announce(7, "m1", "payment.failed", out -> out.text("payment_id", "p1"));
+                WebhooksFeature.call(
+                        new Announcement(
+                                7, "m1", "payment.failed", out -> out.text("payment_id", "p1")));
 
         assertEquals(
                 "{\"message_id\":\"m1\",\"event\":\"payment.failed\","

@@ -19,7 +19,13 @@ public record Retry(int attempts, long firstNanos, long nextNanos) {
      * @param attemptsMax the maximum number of attempts
      * @param totalNanos the maximum total time before the request is abandoned
      */
-    public record Plan(long firstNanos, long mostNanos, int attemptsMax, long totalNanos) {}
+    public record Plan(long firstNanos, long mostNanos, int attemptsMax, long totalNanos) {
+        /** The pause after {@code attempts} earlier attempts. */
+        public long pauseNanos(int attempts) {
+            int doublings = Math.min(attempts, Long.numberOfLeadingZeros(firstNanos) - 1);
+            return Math.min(firstNanos << doublings, mostNanos);
+        }
+    }
 
     /** The state of a new request, which is due immediately. */
     public static Retry now(long nowNanos) {
@@ -28,8 +34,7 @@ public record Retry(int attempts, long firstNanos, long nextNanos) {
 
     /** The state after a failed attempt. */
     public Retry again(long nowNanos, Plan plan) {
-        int doublings = Math.min(attempts, 30);
-        long pause = Math.min(plan.firstNanos() << doublings, plan.mostNanos());
+        long pause = plan.pauseNanos(attempts);
         boolean isOver =
                 attempts + 1 >= plan.attemptsMax()
                         || nowNanos + pause - firstNanos > plan.totalNanos();

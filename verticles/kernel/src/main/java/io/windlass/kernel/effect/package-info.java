@@ -33,7 +33,7 @@
  *
  * <p>The event of {@code NoteAnswer} removes the row, or puts it back with {@link Retry#again},
  * which schedules the next attempt or gives up. A {@link NodeCall} calls another system of the same
- * node, whichever partition it lives in: a transfer of the wallet, or a {@link NodeCall#announce
- * webhook}.
+ * node, whichever partition it lives in. An {@link Announcement} goes to webhooks; {@code
+ * kernel.webhook} has the outbox for it.
  */
 package io.windlass.kernel.effect;

@@ -51,12 +51,13 @@ public final class AlertRounds {
     /**
      * Rounds over these samples.
      *
-     * @param outside to the node itself and to the world
+     * @param outside sends notifications
      */
-    public AlertRounds(Vertx vertx, Outside outside, Samples samples, NotifierSettings ways) {
+    public AlertRounds(
+            Vertx vertx, Entries entries, Outside outside, Samples samples, NotifierSettings ways) {
         this.vertx = vertx;
         this.workers = vertx.createSharedWorkerExecutor("alerts", 2, 10 * 60, TimeUnit.SECONDS);
-        this.entries = new Entries(outside, vertx.getOrCreateContext());
+        this.entries = entries;
         this.samples = samples;
         this.outside = outside;
         this.courier = new NotificationSender(vertx, outside, ways);

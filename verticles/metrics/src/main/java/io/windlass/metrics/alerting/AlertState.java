@@ -1,8 +1,9 @@
 package io.windlass.metrics.alerting;
 
-import io.windlass.metrics.alerting.Entries.Change;
-import io.windlass.metrics.alerting.Entries.Kind;
 import io.windlass.metrics.alerting.Entries.Snapshot;
+import io.windlass.metrics.alertstore.AlertsCommand.Change;
+import io.windlass.metrics.alertstore.Entry;
+import io.windlass.metrics.alertstore.Entry.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -120,7 +121,7 @@ final class AlertState {
 
     static boolean fits(Object entry) {
         // The count of attempts in a message gains digits.
-        return Json.write(entry).length() <= Entries.TEXT_CHARS_MAX - 10;
+        return Json.write(entry).length() <= Entry.TEXT_CHARS_MAX - 10;
     }
 
     /** Keeps an alert and notes it on the log. */

@@ -1,5 +1,9 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.edge.request.Problem;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Rejected;
+
 /** A refused request and its HTTP status. */
 public final class AlertingException extends RuntimeException {
 
@@ -27,8 +31,12 @@ public final class AlertingException extends RuntimeException {
         return new AlertingException(UNAVAILABLE, message);
     }
 
-    static AlertingException of(int status, String message) {
-        return new AlertingException(status, message);
+    /** The exception for an answer of the log other than a success. */
+    static AlertingException of(Answer refusal) {
+        Problem problem = Problem.of(refusal);
+        return new AlertingException(
+                problem.status(),
+                refusal instanceof Rejected ? problem.kind().title() : problem.detail());
     }
 
     public int status() {

@@ -3,9 +3,10 @@ package io.windlass.metrics.alerting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.CallResult;
-import io.windlass.metrics.alerting.Entries.Change;
-import io.windlass.metrics.alerting.Entries.Kind;
+import io.windlass.metrics.alertstore.AlertsCommand.Change;
+import io.windlass.metrics.alertstore.Entry.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -119,8 +120,8 @@ final class Deliveries {
         entries.submit(
                 tenant,
                 new Change(Kind.MESSAGE, message.id(), ""),
-                result -> {
-                    if (result.isSuccess()) {
+                answer -> {
+                    if (answer instanceof Answer.Accepted) {
                         finish.run();
                     } else if (attempt < REMOVAL_ATTEMPTS_MAX) {
                         vertx.setTimer(
@@ -130,7 +131,7 @@ final class Deliveries {
                         LOG.warn(
                                 "the delivery of {} could not be logged and will be repeated: {}",
                                 message.id(),
-                                result.words());
+                                AlertingException.of(answer).getMessage());
                         finish.run();
                     }
                 });

@@ -1,52 +1,41 @@
 package io.windlass.metrics.alerting;
 
 import io.vertx.core.Context;
+import io.windlass.edge.json.JsonWriter;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.answer.DocumentWriter;
-import io.windlass.kernel.effect.CallResult;
-import io.windlass.kernel.effect.NodeCall;
-import io.windlass.kernel.effect.Outside;
-import io.windlass.kernel.effect.RoundCall;
-import java.util.EnumMap;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Rejected;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.metrics.alertstore.Alerts;
+import io.windlass.metrics.alertstore.AlertsCommand;
+import io.windlass.metrics.alertstore.AlertsCommand.Change;
+import io.windlass.metrics.alertstore.AlertsQuestion;
+import io.windlass.metrics.alertstore.AlertsRejection;
+import io.windlass.metrics.alertstore.Entry.Kind;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/**
- * Reads and changes what {@code metrics.alertstore} keeps. Its callers are workers, which may wait.
- */
-final class Entries {
+/** Reads and changes the alert state on the log. Its callers are workers, which may wait. */
+public final class Entries {
+    /** The changes that one command takes. */
+    static final int AT_ONCE = 20;
 
-    /** Kinds of entries. */
-    enum Kind {
-        RULES,
-        RECEIVER,
-        ROUTE,
-        INHIBITION,
-        SILENCE,
-        ALERT,
-        GROUP,
-        MESSAGE,
-        SCRAPE;
+    private static final int READS_MAX = 10;
+    private static final int WAIT_SECONDS = 20;
 
-        String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
-
-    /**
-     * Another text for an entry.
-     *
-     * @param text empty if the entry is to go
-     */
-    record Change(Kind kind, String name, String text) {}
+    private final BiConsumer<Plan<Alerts>, Consumer<Reply>> node;
+    private final Context context;
 
     /** Entries of a tenant as they were at one version. */
     record Snapshot(long version, Map<Kind, Map<String, String>> texts) {
@@ -55,36 +44,20 @@ final class Entries {
         }
     }
 
-    /** The longest text that the log takes for an entry. */
-    static final int TEXT_CHARS_MAX = 20_000;
-
-    private static final int CONFLICT = 409;
-    private static final int READS_MAX = 10;
-    private static final int WAIT_SECONDS = 20;
-
-    /** The changes that one command takes. */
-    static final int AT_ONCE = 20;
-
-    private final Outside node;
-    private final Context context;
-
     /**
      * Entries of this node.
      *
-     * @param context an event loop, from which the node is asked
+     * @param node runs a plan in the partition of the alerts
+     * @param context the event loop from which {@code node} is called
      */
-    Entries(Outside node, Context context) {
+    public Entries(BiConsumer<Plan<Alerts>, Consumer<Reply>> node, Context context) {
         this.node = node;
         this.context = context;
     }
 
     /** Whether nobody has changed the entries of a tenant since a version. */
     boolean isNewest(int tenant, long version) {
-        return call(
-                        tenant,
-                        "POST " + RoundCall.CHANGES,
-                        out -> write(out, Optional.of(version), List.of()))
-                .isSuccess();
+        return await(submission(tenant, Optional.of(version), List.of())).isPresent();
     }
 
     /** The newest entries. Pages are read anew if somebody changes them meanwhile. */
@@ -95,103 +68,103 @@ final class Entries {
                 return read.get();
             }
         }
-        throw AlertingException.unavailable("the alerts change too quickly: ask again");
+        throw AlertingException.unavailable("the alerts change too quickly: try again");
     }
 
     private Optional<Snapshot> read(int tenant) {
-        Map<Kind, Map<String, String>> texts = new EnumMap<>(Kind.class);
-        long version = -1;
-        long place = 0;
-        while (true) {
-            // A follower's own copy may lack a change that was just acknowledged.
-            String request = "GET " + RoundCall.ENTRIES + "/" + place + "?consistency=strong";
-            CallResult page = call(tenant, request, out -> {});
-            long current = page.members().number("version").orElse(0L);
-            if (version >= 0 && current != version) {
-                return Optional.empty();
+        Map<Kind, Map<String, String>> texts = new TreeMap<>();
+        AlertsQuestion.Page page = page(tenant, 0);
+        long version = page.version();
+        while (page.version() == version && !page.entries().isEmpty()) {
+            int next = 0;
+            for (AlertsQuestion.Shown entry : page.entries()) {
+                texts.computeIfAbsent(entry.kind(), first -> new TreeMap<>())
+                        .put(entry.name(), entry.text());
+                next = Math.max(next, entry.place() + 1);
             }
-            version = current;
-            List<?> entries =
-                    page.members().values().get("entries") instanceof List<?> list
-                            ? list
-                            : List.of();
-            if (entries.isEmpty()) {
-                return Optional.of(new Snapshot(version, texts));
-            }
-            for (Object one : entries) {
-                Map<?, ?> entry = (Map<?, ?>) one;
-                Kind kind = Kind.valueOf(((String) entry.get("kind")).toUpperCase(Locale.ROOT));
-                texts.computeIfAbsent(kind, first -> new TreeMap<>())
-                        .put((String) entry.get("name"), (String) entry.get("text"));
-                place = Math.max(place, (Long) entry.get("place") + 1);
-            }
+            page = page(tenant, next);
         }
+        return page.version() == version
+                ? Optional.of(new Snapshot(version, texts))
+                : Optional.empty();
     }
 
-    /** Changes entries whatever the version is. */
+    private AlertsQuestion.Page page(int tenant, int place) {
+        var inquiry =
+                new Verb.Inquiry<>(
+                        Route.lowest(tenant), new AlertsQuestion.ListEntries(tenant, place));
+        return (AlertsQuestion.Page)
+                await(partitions -> new Plan.Query<>(inquiry, Plan.Done::new)).orElseThrow();
+    }
+
+    /** Changes an entry whatever the version is. */
     void change(int tenant, Change change) {
         change(tenant, Optional.empty(), List.of(change));
-    }
-
-    /** Changes an entry whatever the version is, without waiting. Any thread may call it. */
-    void submit(int tenant, Change change, Consumer<CallResult> onResult) {
-        Document body = out -> write(out, Optional.empty(), List.of(change));
-        NodeCall call = new NodeCall(tenant, "POST " + RoundCall.CHANGES, body);
-        context.runOnContext(nothing -> node.send(call, onResult));
     }
 
     /**
      * Changes entries.
      *
      * @param version on which the changes are based
-     * @return the version behind them; empty if others have changed the entries meanwhile
+     * @return the version after them; empty if others have changed the entries meanwhile
      */
     Optional<Long> change(int tenant, Optional<Long> version, List<Change> changes) {
         Optional<Long> newest = version;
         for (int i = 0; i < changes.size(); i += AT_ONCE) {
             List<Change> some = changes.subList(i, Math.min(changes.size(), i + AT_ONCE));
-            Optional<Long> expected = newest;
-            CallResult result =
-                    call(tenant, "POST " + RoundCall.CHANGES, out -> write(out, expected, some));
-            if (result.status() == CONFLICT) {
+            Optional<Document> changed = await(submission(tenant, newest, some));
+            if (changed.isEmpty()) {
                 return Optional.empty();
             }
-            newest = version.isEmpty() ? version : result.members().number("version");
+            // The leader may be another node, whose answer arrives as a plain document.
+            newest =
+                    version.map(
+                            old ->
+                                    JsonWriter.write(changed.get())
+                                            .toJsonObject()
+                                            .getLong("version"));
         }
         return newest;
     }
 
-    private static void write(DocumentWriter out, Optional<Long> version, List<Change> changes) {
-        version.ifPresent(number -> out.number("version", number));
-        out.list("changes", changes.stream().map(Entries::document).toList());
+    /** Changes an entry whatever the version is, without waiting. Any thread may call it. */
+    void submit(int tenant, Change change, Consumer<Answer> onAnswer) {
+        run(submission(tenant, Optional.empty(), List.of(change)), onAnswer);
     }
 
-    private static Document document(Change change) {
-        return out -> {
-            out.text("kind", change.kind().word());
-            out.text("name", change.name());
-            out.text("text", change.text());
-        };
+    private static Plan<Alerts> submission(
+            int tenant, Optional<Long> version, List<Change> changes) {
+        Optional<Malformed> invalid =
+                changes.stream().flatMap(change -> change.refusal().stream()).findFirst();
+        var intent =
+                new Verb.Intent<>(
+                        Route.lowest(tenant),
+                        new AlertsCommand.ChangeEntries(tenant, version, List.copyOf(changes)));
+        return partitions ->
+                invalid.isPresent()
+                        ? new Plan.Done<>(invalid.get())
+                        : new Plan.Execute<>(intent, Plan.Done::new);
     }
 
-    private CallResult call(int tenant, String endpoint, Document body) {
-        CompletableFuture<CallResult> answer = new CompletableFuture<>();
-        context.runOnContext(
-                nothing -> node.send(new NodeCall(tenant, endpoint, body), answer::complete));
-        try {
-            CallResult result = answer.get(WAIT_SECONDS, TimeUnit.SECONDS);
-            if (result.isSuccess() || result.status() == CONFLICT) {
-                return result;
-            }
-            String detail = result.members().text("detail").orElseGet(result::words);
-            String title = result.members().text("title").orElse(detail);
-            int status = result.status() == CallResult.NONE ? 503 : result.status();
-            throw AlertingException.of(status, status == 503 ? detail : title);
-        } catch (TimeoutException | ExecutionException trouble) {
-            throw AlertingException.unavailable("the node does not answer: ask again");
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            throw AlertingException.unavailable("the node stops");
+    private void run(Plan<Alerts> plan, Consumer<Answer> onAnswer) {
+        context.runOnContext(now -> node.accept(plan, reply -> onAnswer.accept(reply.answer())));
+    }
+
+    /** The body of a plan's answer; empty if it was based on an old version. */
+    private Optional<Document> await(Plan<Alerts> plan) {
+        CompletableFuture<Answer> done = new CompletableFuture<>();
+        run(plan, done::complete);
+        Answer silence =
+                new Unavailable(
+                        Unavailable.Reason.OUTCOME_UNKNOWN, "the node does not answer: try again");
+        Answer answer = done.completeOnTimeout(silence, WAIT_SECONDS, TimeUnit.SECONDS).join();
+        if (answer instanceof Answer.Accepted accepted) {
+            return Optional.of(accepted.document());
         }
+        if (answer instanceof Rejected no
+                && no.rejection().code().equals(AlertsRejection.VERSION_CHANGED.code())) {
+            return Optional.empty();
+        }
+        throw AlertingException.of(answer);
     }
 }

@@ -1,5 +1,7 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.kernel.effect.Retry;
+
 /**
  * A message on its way to a receiver.
  *
@@ -32,15 +34,19 @@ record Notification(
         EVENT
     }
 
-    /** Also the time that a replaced leader has to finish its attempt and log the delivery. */
-    private static final long FIRST_PAUSE_MILLIS = 10_000;
+    /**
+     * The first pause is also the time that a replaced leader has to finish its attempt and log the
+     * delivery.
+     */
+    private static final Retry.Plan PLAN =
+            new Retry.Plan(
+                    10_000_000_000L, 600_000_000_000L, Integer.MAX_VALUE, 86_400_000_000_000L);
 
-    private static final long LONGEST_PAUSE_MILLIS = 600_000;
-    private static final long GIVEN_UP_MILLIS = 86_400_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     /** A copy scheduled for the next attempt, with exponential back-off. */
     Notification again(long now) {
-        long pause = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(attempts, 10));
+        long pause = PLAN.pauseNanos(attempts) / NANOS_PER_MILLI;
         return new Notification(
                 id,
                 way,
@@ -56,6 +62,6 @@ record Notification(
     }
 
     boolean isGivenUp() {
-        return nextAt - firstAt > GIVEN_UP_MILLIS;
+        return nextAt - firstAt > PLAN.totalNanos() / NANOS_PER_MILLI;
     }
 }

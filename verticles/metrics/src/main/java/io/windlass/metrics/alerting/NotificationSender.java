@@ -6,15 +6,14 @@ import io.vertx.ext.mail.MailClient;
 import io.vertx.ext.mail.MailConfig;
 import io.vertx.ext.mail.MailMessage;
 import io.vertx.ext.mail.StartTLSOptions;
-import io.windlass.base.wire.Hmac;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.HttpCall.Reach;
 import io.windlass.kernel.effect.JsonMembers;
-import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.effect.Outside;
-import java.util.Base64;
+import io.windlass.kernel.webhook.StandardWebhooks;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -24,7 +23,6 @@ final class NotificationSender {
 
     private static final int CONNECTIONS_MAX = 4;
     private static final int IDLE_SECONDS = 30;
-    private static final String SECRET = "whsec_";
 
     private final Outside outside;
     private final NotifierSettings ways;
@@ -47,15 +45,23 @@ final class NotificationSender {
     void send(int tenant, Notification message, long nowMillis, Consumer<CallResult> onResult) {
         switch (message.way()) {
             case EMAIL -> mail(message, onResult);
-            case WEBHOOK -> outside.send(webhook(message, nowMillis / 1000), onResult);
+            case WEBHOOK ->
+                    outside.send(
+                            StandardWebhooks.post(
+                                    message.to(),
+                                    message.secret(),
+                                    message.id(),
+                                    nowMillis / 1000,
+                                    message.body()),
+                            onResult);
             case PHONE -> phone(message, onResult);
             case EVENT -> outside.send(event(tenant, message), onResult);
         }
     }
 
-    private static NodeCall event(int tenant, Notification message) {
+    private static Announcement event(int tenant, Notification message) {
         Document data = document(Json.tree(message.body()));
-        return NodeCall.announce(tenant, message.id(), message.to(), data);
+        return new Announcement(tenant, message.id(), message.to(), data);
     }
 
     private static Document document(JsonNode object) {
@@ -88,34 +94,6 @@ final class NotificationSender {
         mail.sendMail(letter)
                 .onSuccess(sent -> onResult.accept(CallResult.of(200, JsonMembers.NONE)))
                 .onFailure(trouble -> onResult.accept(CallResult.failed(trouble.toString())));
-    }
-
-    /** A post with the headers of Standard Webhooks. */
-    private static HttpCall webhook(Notification message, long seconds) {
-        Map<String, String> headers = new HashMap<>();
-        headers.put("Content-Type", "application/json");
-        headers.put("webhook-id", message.id());
-        headers.put("webhook-timestamp", Long.toString(seconds));
-        if (!message.secret().isEmpty()) {
-            String signed = message.id() + "." + seconds + "." + message.body();
-            headers.put("webhook-signature", signature(message.secret(), signed));
-        }
-        return new HttpCall("POST", message.to(), headers, message.body(), Reach.PUBLIC);
-    }
-
-    private static String signature(String secret, String signed) {
-        byte[] key = Base64.getDecoder().decode(secret.substring(SECRET.length()));
-        return "v1," + Base64.getEncoder().encodeToString(Hmac.of(key, signed));
-    }
-
-    /** Whether a secret can sign: {@code whsec_} and base64. */
-    static boolean isSecret(String text) {
-        try {
-            return text.startsWith(SECRET)
-                    && Base64.getDecoder().decode(text.substring(SECRET.length())).length > 0;
-        } catch (IllegalArgumentException malformed) {
-            return false;
-        }
     }
 
     private void phone(Notification message, Consumer<CallResult> onResult) {

@@ -3,8 +3,9 @@ package io.windlass.metrics.alerting;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.kernel.effect.CallResult;
-import io.windlass.metrics.alerting.Entries.Change;
-import io.windlass.metrics.alerting.Entries.Kind;
+import io.windlass.metrics.alertstore.AlertsCommand.Change;
+import io.windlass.metrics.alertstore.Entry;
+import io.windlass.metrics.alertstore.Entry.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,10 +72,10 @@ public final class PartsApi {
     }
 
     private static void checkSize(String text) {
-        if (text.length() > Entries.TEXT_CHARS_MAX) {
+        if (text.length() > Entry.TEXT_CHARS_MAX) {
             throw AlertingException.invalid(
                     "the definition has more than "
-                            + Entries.TEXT_CHARS_MAX
+                            + Entry.TEXT_CHARS_MAX
                             + " characters: split it");
         }
     }

@@ -1,5 +1,6 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.kernel.webhook.StandardWebhooks;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
@@ -68,7 +69,7 @@ record Receiver(Email email, Webhook webhook, Phone phone, Alertmanager alertman
             throw AlertingException.invalid("webhook.url must be an address with http or https");
         }
         boolean signs = receiver.webhook != null && receiver.webhook.secret() != null;
-        if (signs && !NotificationSender.isSecret(receiver.webhook.secret())) {
+        if (signs && !StandardWebhooks.isSecret(receiver.webhook.secret())) {
             throw AlertingException.invalid("webhook.secret must be whsec_ and base64");
         }
         return receiver;

@@ -1,7 +1,8 @@
 package io.windlass.metrics.alerting;
 
-import io.windlass.metrics.alerting.Entries.Change;
-import io.windlass.metrics.alerting.Entries.Kind;
+import io.windlass.metrics.alertstore.AlertsCommand.Change;
+import io.windlass.metrics.alertstore.Entry;
+import io.windlass.metrics.alertstore.Entry.Kind;
 import java.util.Map;
 
 /**
@@ -27,10 +28,10 @@ public final class ScrapeNotes {
      * @throws AlertingException if it is too long, or there are too many
      */
     public void put(int tenant, String name, String text) {
-        if (text.length() > Entries.TEXT_CHARS_MAX) {
+        if (text.length() > Entry.TEXT_CHARS_MAX) {
             throw AlertingException.invalid(
                     "the scrape job has more than "
-                            + Entries.TEXT_CHARS_MAX
+                            + Entry.TEXT_CHARS_MAX
                             + " characters: name the targets in a file, or split it");
         }
         entries.change(tenant, new Change(Kind.SCRAPE, name, text));

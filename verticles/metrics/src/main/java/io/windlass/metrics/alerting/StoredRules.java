@@ -1,7 +1,8 @@
 package io.windlass.metrics.alerting;
 
-import io.windlass.metrics.alerting.Entries.Change;
-import io.windlass.metrics.alerting.Entries.Kind;
+import io.windlass.metrics.alertstore.AlertsCommand.Change;
+import io.windlass.metrics.alertstore.Entry;
+import io.windlass.metrics.alertstore.Entry.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,8 +84,8 @@ final class StoredRules {
         }
         int from = 0;
         for (int index = 0; from < text.length(); index++) {
-            boolean isLast = text.length() - from <= Entries.TEXT_CHARS_MAX;
-            int to = isLast ? text.length() : from + Entries.TEXT_CHARS_MAX - 1;
+            boolean isLast = text.length() - from <= Entry.TEXT_CHARS_MAX;
+            int to = isLast ? text.length() : from + Entry.TEXT_CHARS_MAX - 1;
             // Half of a surrogate pair cannot be stored as UTF-8.
             to -= Character.isHighSurrogate(text.charAt(to - 1)) ? 1 : 0;
             String name = name(key, index);

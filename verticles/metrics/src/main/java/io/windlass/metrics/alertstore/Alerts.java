@@ -6,7 +6,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.List;
 
 /** The entries of one partition. */
-final class Alerts {
+public final class Alerts {
     static final List<RowType<?>> TABLES =
             List.of(Entry.ROWS, Entry.Tally.ROWS, Entry.Version.ROWS);
 

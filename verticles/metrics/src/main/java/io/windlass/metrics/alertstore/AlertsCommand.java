@@ -1,6 +1,10 @@
 package io.windlass.metrics.alertstore;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordCommand;
@@ -13,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Intents. Numbers 0x0901 to 0x097F, never reused. */
-sealed interface AlertsCommand extends RecordCommand<Alerts> {
+public sealed interface AlertsCommand extends RecordCommand<Alerts> {
     /**
      * A new text of an entry.
      *
@@ -21,12 +25,25 @@ sealed interface AlertsCommand extends RecordCommand<Alerts> {
      */
     record Change(
             @Property("What the entry is.") Entry.Kind kind,
-            @Property(value = "Its name.", example = "disk", min = 1, max = 200) String name,
+            @Property(value = "Its name.", example = "disk", min = 1, max = Change.NAME_CHARS_MAX)
+                    String name,
             @Property(
                             value = "Its text; an empty one removes the entry.",
                             example = "{}",
                             max = Entry.TEXT_CHARS_MAX)
-                    String text) {}
+                    String text) {
+        private static final int NAME_CHARS_MAX = 200;
+        private static final FieldType<String> NAME = FieldTypes.words(NAME_CHARS_MAX);
+        private static final FieldType<String> TEXT = FieldTypes.words(Entry.TEXT_CHARS_MAX);
+
+        /** Why a row cannot hold this change. A command that is no request has to ask this. */
+        public Optional<Malformed> refusal() {
+            return NAME.read("name", name).then(valid -> TEXT.read("text", text))
+                            instanceof Read.Bad<String> bad
+                    ? Optional.of(bad.why())
+                    : Optional.empty();
+        }
+    }
 
     /** Changes entries, all or none. */
     @Message(value = 0x0901, format = 2)

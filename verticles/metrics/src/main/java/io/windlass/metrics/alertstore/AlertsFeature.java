@@ -53,14 +53,14 @@ public final class AlertsFeature implements Feature<Alerts> {
         return List.of(
                 RecordEndpoint.post(
                                 1_101,
-                                RoundCall.CHANGES,
+                                "/v1/alert-entries/changes",
                                 Endpoint.Scope.OPERATE,
                                 "Changes what the node has noted about alerts; meant for the node"
                                         + " itself")
                         .submits(AlertsCommand.ChangeEntries.class, AlertsEvent.Changed.class),
                 RecordEndpoint.get(
                                 1_102,
-                                RoundCall.ENTRIES + "/{place}",
+                                "/v1/alert-entries/{place}",
                                 Endpoint.Scope.OPERATE,
                                 "Lists what the node has noted about alerts")
                         .asks(AlertsQuestion.ListEntries.class, AlertsQuestion.Page.class));

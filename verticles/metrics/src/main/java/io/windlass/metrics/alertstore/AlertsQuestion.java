@@ -10,7 +10,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
 /** Questions to committed rows. */
-sealed interface AlertsQuestion extends Question<Alerts> {
+public sealed interface AlertsQuestion extends Question<Alerts> {
     /** Asks for a page of entries. */
     record ListEntries(
             @Tenant int tenant,

@@ -3,7 +3,7 @@ package io.windlass.metrics.alertstore;
 import io.windlass.kernel.answer.Rejection;
 
 /** Reasons to refuse, in order of precedence. */
-enum AlertsRejection implements Rejection {
+public enum AlertsRejection implements Rejection {
     VERSION_CHANGED(2_101, 409, "The entries have changed meanwhile: read them again"),
     TOO_MANY_ENTRIES(2_102, 422, "There are too many entries of this kind: remove some first");
 

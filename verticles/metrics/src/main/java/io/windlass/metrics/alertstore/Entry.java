@@ -10,17 +10,17 @@ import io.windlass.kernel.record.Tenant;
  *
  * @param text JSON that {@code metrics.alerting} reads
  */
-record Entry(Id id, @Property(value = "", max = Entry.TEXT_CHARS_MAX) String text) {
+public record Entry(Id id, @Property(value = "", max = Entry.TEXT_CHARS_MAX) String text) {
     static final RecordTable<Id, Entry> ROWS =
             RecordTable.of("alert-entries", Id.class, Entry.class);
 
-    static final int TEXT_CHARS_MAX = 20_000;
+    public static final int TEXT_CHARS_MAX = 20_000;
 
     /** Names an entry. */
     record Id(@Tenant int tenant, Kind kind, String name) {}
 
     /** Kinds of entries, with how many of each a tenant may have. */
-    enum Kind implements StoredCode {
+    public enum Kind implements StoredCode {
         RULES(1, 1_000),
         RECEIVER(2, 100),
         ROUTE(3, 100),

@@ -2,14 +2,16 @@ package io.windlass.metrics.alerting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.kernel.effect.HttpCall;
-import io.windlass.metrics.alerting.Entries.Change;
-import io.windlass.metrics.alerting.Entries.Kind;
 import io.windlass.metrics.alerting.Notification.Way;
+import io.windlass.metrics.alertstore.AlertsCommand.Change;
+import io.windlass.metrics.alertstore.Entry;
+import io.windlass.metrics.alertstore.Entry.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +26,7 @@ class DeliveriesTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final FakeNode node = new FakeNode();
-    private final Entries entries = new Entries(node, vertx.getOrCreateContext());
+    private final Entries entries = node.entries(vertx);
     private final Deliveries first = leader();
     private final Deliveries second = leader();
 
@@ -66,6 +68,21 @@ class DeliveriesTest {
         round(second, 100);
 
         assertEquals(1, node.requests.size());
+    }
+
+    @Test
+    void anEntryThatNoRowCanHoldIsRefusedBeforeItReachesTheLog() {
+        for (Change change :
+                List.of(
+                        new Change(Kind.ROUTE, "n".repeat(201), "{}"),
+                        new Change(Kind.ROUTE, "n", "x".repeat(Entry.TEXT_CHARS_MAX + 1)),
+                        new Change(Kind.ROUTE, "\ud800", "{}"))) {
+            assertEquals(
+                    400,
+                    assertThrows(AlertingException.class, () -> entries.change(0, change))
+                            .status());
+        }
+        assertEquals(0, board().version());
     }
 
     @Test

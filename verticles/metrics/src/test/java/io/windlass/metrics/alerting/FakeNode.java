@@ -1,22 +1,24 @@
 package io.windlass.metrics.alerting;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.windlass.edge.json.JsonWriter;
+import io.vertx.core.Vertx;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonMembers;
-import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.effect.OutboundCall;
 import io.windlass.kernel.effect.Outside;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.feature.contract.Plans;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.metrics.alertstore.Alerts;
+import io.windlass.metrics.alertstore.AlertsFeature;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
-/** The entries of one tenant in memory, and receivers that answer when the test says so. */
+/** The log of the alerts in memory, and receivers that answer when the test says so. */
 final class FakeNode implements Outside {
 
     final List<Request> requests = new CopyOnWriteArrayList<>();
@@ -26,8 +28,7 @@ final class FakeNode implements Outside {
 
     volatile boolean isLeaderless;
 
-    private final Map<List<String>, String> entries = new LinkedHashMap<>();
-    private long version;
+    private final LiveRun<Alerts> log = new LiveRun<>(new AlertsFeature());
 
     /** A request to a receiver. */
     record Request(HttpCall call, Consumer<CallResult> onResult) {
@@ -38,44 +39,20 @@ final class FakeNode implements Outside {
 
     @Override
     public void send(OutboundCall call, Consumer<CallResult> onResult) {
-        if (call instanceof NodeCall own) {
-            onResult.accept(own.endpoint().startsWith("GET") ? page(own) : change(own));
-        } else {
-            requests.add(new Request((HttpCall) call, onResult));
-        }
+        requests.add(new Request((HttpCall) call, onResult));
     }
 
-    private synchronized CallResult page(NodeCall call) {
-        List<Map<String, Object>> shown = new ArrayList<>();
-        if (call.endpoint().contains("/0?")) {
-            entries.forEach(
-                    (id, text) ->
-                            shown.add(
-                                    Map.of(
-                                            "place", 0L, "kind", id.get(0), "name", id.get(1),
-                                            "text", text)));
-        }
-        return CallResult.of(200, new JsonMembers(Map.of("version", version, "entries", shown)));
+    /** The entries, under the rules of the real feature. */
+    Entries entries(Vertx vertx) {
+        return new Entries(this::run, vertx.getOrCreateContext());
     }
 
-    private synchronized CallResult change(NodeCall call) {
-        if (isLeaderless) {
+    private synchronized void run(Plan<Alerts> plan, Consumer<Reply> onReply) {
+        if (isLeaderless && plan.begin(1) instanceof Plan.Execute) {
             refusals.release();
-            return CallResult.of(503, JsonMembers.NONE);
+            onReply.accept(Reply.of(new Unavailable(Unavailable.Reason.OVERLOADED, "no leader")));
+        } else {
+            onReply.accept(Reply.of(Plans.run(plan, List.of(log))));
         }
-        JsonNode body = Json.tree(JsonWriter.write(call.body()).toString());
-        if (body.path("version").asLong(version) != version) {
-            return CallResult.of(409, JsonMembers.NONE);
-        }
-        for (JsonNode change : body.path("changes")) {
-            List<String> id = List.of(change.path("kind").asText(), change.path("name").asText());
-            String text = change.path("text").asText();
-            if (text.length() > Entries.TEXT_CHARS_MAX) {
-                return CallResult.of(400, JsonMembers.NONE);
-            }
-            entries.compute(id, (same, old) -> text.isEmpty() ? null : text);
-        }
-        version += body.path("changes").isEmpty() ? 0 : 1;
-        return CallResult.of(200, new JsonMembers(Map.of("version", version)));
     }
 }

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.vertx.core.Vertx;
-import io.windlass.metrics.alerting.Entries.Kind;
+import io.windlass.metrics.alertstore.AlertsCommand;
+import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.promql.SampleSource;
@@ -20,10 +21,12 @@ import org.junit.jupiter.api.Test;
 
 class RulesApiTest {
     private final Vertx vertx = Vertx.vertx();
+    private final FakeNode node = new FakeNode();
     private final AlertRounds rounds =
             new AlertRounds(
                     vertx,
-                    new FakeNode(),
+                    node.entries(vertx),
+                    node,
                     new History(),
                     new NotifierSettings("", 25, "", "", "", ""));
     private final PartsApi parts = new PartsApi(rounds);
@@ -118,7 +121,7 @@ class RulesApiTest {
         String group = "{rules: [{alert: A, expr: up, annotations: {a: '{{ reverse 1 }}'}}]}";
         assertThrows(AlertingException.class, () -> parts.putRules(request("f", group)));
 
-        rounds.entries().change(0, new Entries.Change(Kind.RULES, "f/f", group));
+        rounds.entries().change(0, new AlertsCommand.Change(Kind.RULES, "f/f", group));
         assertEquals(List.of("f", "A"), listed("type", "alert"));
     }
 

@@ -3,7 +3,7 @@ package io.windlass.metrics.alerting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.windlass.metrics.alerting.Entries.Kind;
+import io.windlass.metrics.alertstore.Entry.Kind;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.windlass.metrics.alerting;
 
-import io.windlass.metrics.alerting.Entries.Change;
-import io.windlass.metrics.alerting.Entries.Kind;
 import io.windlass.metrics.alerting.Entries.Snapshot;
+import io.windlass.metrics.alertstore.AlertsCommand.Change;
+import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matchers;
 import io.windlass.metrics.promql.SampleSource;

@@ -8,12 +8,13 @@ import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.PendingWebhook;
 import io.windlass.features.payment.state.Reconciliation;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonText;
-import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.effect.OutboundCall;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.webhook.WebhookOutbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
 
     public List<Effect<Payments>> all() {
         List<Effect<Payments>> effects = new ArrayList<>();
-        for (PendingWebhook parcel : committed.parcelsByTime.between(0, nowNanos, AT_ONCE)) {
+        for (PendingWebhook parcel : committed.parcels.due(nowNanos, AT_ONCE)) {
             if (!parcel.isFromSandbox()) {
                 effects.add(effect(parcel, "", () -> news(parcel)));
             } else if (!has(Fault.SILENT)
@@ -53,7 +54,7 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
     /** Commands that drop the webhooks of a silent sandbox. */
     public List<Command<Payments>> forgotten() {
         return has(Fault.SILENT)
-                ? committed.parcelsByTime.between(0, nowNanos, AT_ONCE).stream()
+                ? committed.parcels.due(nowNanos, AT_ONCE).stream()
                         .filter(PendingWebhook::isFromSandbox)
                         .<Command<Payments>>map(
                                 one ->
@@ -82,11 +83,11 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
                 call,
                 result ->
                         new ProviderCommand.NoteParcel(
-                                parcel.id(), attempt, result.isSuccess() || result.isRefusal()));
+                                parcel.id(), attempt, WebhookOutbox.isFinal(result)));
     }
 
-    private NodeCall news(PendingWebhook parcel) {
-        return NodeCall.announce(
+    private Announcement news(PendingWebhook parcel) {
+        return new Announcement(
                 parcel.tenant(), "payments-" + parcel.id(), parcel.event(), document(parcel));
     }
 

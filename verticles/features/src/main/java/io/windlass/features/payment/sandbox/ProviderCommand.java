@@ -116,10 +116,7 @@ public sealed interface ProviderCommand extends PaymentCommand {
             implements ProviderCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            return state.parcels
-                            .find(id)
-                            .filter(one -> one.retry().attempts() == attempt)
-                            .isPresent()
+            return state.parcels.awaits(id, attempt)
                     ? Outcome.logged(new ProviderEvent.ParcelNoted(this))
                     : PaymentCommand.nothing();
         }

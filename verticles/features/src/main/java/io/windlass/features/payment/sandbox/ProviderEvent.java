@@ -104,13 +104,7 @@ public sealed interface ProviderEvent extends PaymentEvent {
     record ParcelNoted(ProviderCommand.NoteParcel cause) implements ProviderEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
-            PendingWebhook parcel = state.parcels.find(cause.id()).orElseThrow();
-            Retry next = parcel.retry().again(moment.timeNanos(), PendingWebhook.PLAN);
-            if (cause.isDone() || next.isOver()) {
-                state.parcels.remove(cause.id());
-            } else {
-                state.parcels.put(parcel.with(next));
-            }
+            state.parcels.attempted(cause.id(), cause.isDone(), moment.timeNanos());
         }
     }
 

@@ -13,6 +13,7 @@ import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
+import io.windlass.kernel.webhook.WebhookOutbox;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -58,7 +59,7 @@ public final class Payments implements ChannelState {
     public final Records<Order.Id, Order.Place> places;
     public final Records<String, Page> pages;
     public final Records<PendingTransfer.Id, PendingTransfer> postings;
-    public final Records<PendingTransfer.Id, PendingWebhook> parcels;
+    public final WebhookOutbox<PendingTransfer.Id, PendingWebhook> parcels;
     public final Records<Refund.Id, Refund> refunds;
     public final Records<Payout.Id, Payout> payouts;
     public final Records<SettlementItem.Id, SettlementItem> ours;
@@ -76,7 +77,6 @@ public final class Payments implements ChannelState {
     public final GroupIndex<Payment> paymentsByStatus;
     public final GroupIndex<Seller> sellersByCurrency;
     public final SortedRecords<PendingTransfer> postingsByTime;
-    public final SortedRecords<PendingWebhook> parcelsByTime;
     public final SortedRecords<Payout> payoutsByTime;
     public final GroupIndex<SettlementItem> oursByTime;
     public final GroupIndex<SettlementItem> sandboxByTime;
@@ -100,7 +100,7 @@ public final class Payments implements ChannelState {
         this.places = Order.Place.ROWS.in(source);
         this.pages = Page.ROWS.in(source);
         this.postings = PendingTransfer.ROWS.in(source);
-        this.parcels = PendingWebhook.ROWS.in(source);
+        this.parcels = new WebhookOutbox<>(PendingWebhook.ROWS.in(source));
         this.refunds = Refund.ROWS.in(source);
         this.payouts = Payout.ROWS.in(source);
         this.ours = SettlementItem.OURS.in(source);
@@ -128,7 +128,6 @@ public final class Payments implements ChannelState {
         this.sellersByCurrency =
                 new GroupIndex<>(sellers, one -> one.id().tenant(), one -> one.money().currency());
         this.postingsByTime = postings.sortedBy(one -> one.retry().nextNanos());
-        this.parcelsByTime = parcels.sortedBy(one -> one.retry().nextNanos());
         this.payoutsByTime = payouts.sortedBy(Payout::dueNanos);
         this.oursByTime = new GroupIndex<>(ours, SettlementItem::tenant, SettlementItem::timeNanos);
         this.sandboxByTime =

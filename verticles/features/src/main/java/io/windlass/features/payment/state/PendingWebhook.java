@@ -2,6 +2,7 @@ package io.windlass.features.payment.state;
 
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.webhook.WebhookOutbox;
 
 /**
  * An outgoing webhook that has not been delivered.
@@ -16,14 +17,12 @@ public record PendingWebhook(
         int tenant,
         String subject,
         String event,
-        Retry retry) {
+        Retry retry)
+        implements WebhookOutbox.Pending<PendingWebhook> {
     static final RecordTable<PendingTransfer.Id, PendingWebhook> ROWS =
             RecordTable.of("payment-parcels", PendingTransfer.Id.class, PendingWebhook.class);
 
-    /** Delivery is retried for a day. */
-    public static final Retry.Plan PLAN =
-            new Retry.Plan(1_000_000_000L, 600_000_000_000L, 200, 86_400_000_000_000L);
-
+    @Override
     public PendingWebhook with(Retry next) {
         return new PendingWebhook(id, isFromSandbox, tenant, subject, event, next);
     }
