@@ -16,6 +16,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
     </dependency>

@@ -1,9 +1,11 @@
 package io.windlass.server.imports;
 
+import io.windlass.base.csv.CsvFile;
+import io.windlass.base.csv.CsvReader;
+import io.windlass.base.csv.Row;
 import io.windlass.server.imports.BankHeading.Column;
 import io.windlass.server.imports.payments.DecimalMark;
-import io.windlass.server.imports.rows.CsvRowReader;
-import io.windlass.server.imports.rows.Row;
+import io.windlass.server.imports.rows.FileEncoding;
 import io.windlass.server.imports.rows.UnclearFileException;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -18,8 +20,6 @@ import java.util.regex.Pattern;
 
 /** Reads a table of one account's movements as banks export it, or one with from and to columns. */
 record BankFile(BankHeading heading, BankOptions options) {
-    private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
-    private static final int ROWS_ABOVE = 30;
     private static final int PARTY_CHARS_MAX = 60;
     private static final Pattern OUT =
             Pattern.compile("(?i)d|dr|db|dbit|debit|s|soll|af|out|withdrawal");
@@ -33,29 +33,27 @@ record BankFile(BankHeading heading, BankOptions options) {
     /** Reads all bookings; empty if no heading names amounts. */
     static Optional<List<ImportedTransfer>> read(Path file, Charset charset, BankOptions options)
             throws IOException {
-        Optional<Row> undated = Optional.empty();
-        for (char separator : SEPARATORS) {
-            try (CsvRowReader rows = new CsvRowReader(file, charset, separator)) {
-                for (int i = 0; i < ROWS_ABOVE; i++) {
-                    Optional<BankHeading> heading =
-                            rows.next()
-                                    .map(BankHeading::of)
-                                    .filter(one -> one.hasAmounts() && !one.has(Column.LATITUDE));
-                    if (heading.isPresent() && heading.get().has(Column.DATE)) {
-                        return Optional.of(new BankFile(heading.get(), options).read(rows));
-                    }
-                    undated = undated.or(() -> heading.map(BankHeading::row));
-                }
+        CsvFile csv = FileEncoding.csv(file, charset);
+        var header = csv.header(row -> withAmounts(row).filter(one -> one.has(Column.DATE)));
+        if (header.isPresent()) {
+            try (CsvReader rows = csv.rowsBelow(header.get())) {
+                return Optional.of(new BankFile(header.get().columns(), options).read(rows));
             }
         }
+        var undated = csv.header(BankFile::withAmounts);
         if (undated.isPresent()) {
             throw new UnclearFileException(
-                    undated.get().number(), "the heading has no column date");
+                    undated.get().row().number(), "the heading has no column date");
         }
         return Optional.empty();
     }
 
-    private List<ImportedTransfer> read(CsvRowReader reader) throws IOException {
+    private static Optional<BankHeading> withAmounts(Row row) {
+        return Optional.of(BankHeading.of(row))
+                .filter(one -> one.hasAmounts() && !one.has(Column.LATITUDE));
+    }
+
+    private List<ImportedTransfer> read(CsvReader reader) throws IOException {
         List<Row> rows = new ArrayList<>();
         TreeMap<Long, String> dates = new TreeMap<>();
         DecimalMark mark = new DecimalMark();

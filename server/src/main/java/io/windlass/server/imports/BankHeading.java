@@ -1,6 +1,6 @@
 package io.windlass.server.imports;
 
-import io.windlass.server.imports.rows.Row;
+import io.windlass.base.csv.Row;
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.EnumMap;

@@ -21,6 +21,7 @@ final class Libraries {
                 library("Vert.x", List.of("io.vertx"), "edge", "metrics", "server", "perf"),
                 library("Netty", List.of("io.netty"), "edge", "metrics", "server", "perf"),
                 library("Jackson", List.of("com.fasterxml.jackson"), "edge", "metrics", "server"),
+                library("Commons CSV", List.of("org.apache.commons.csv"), "base.csv"),
                 library("Commonmark", List.of("org.commonmark"), "server.manual"),
                 library(
                         "Hazelcast",

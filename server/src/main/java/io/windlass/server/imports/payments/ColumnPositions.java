@@ -1,6 +1,6 @@
 package io.windlass.server.imports.payments;
 
-import io.windlass.server.imports.rows.Row;
+import io.windlass.base.csv.Row;
 import io.windlass.server.imports.rows.UnclearFileException;
 import java.util.ArrayList;
 import java.util.EnumMap;

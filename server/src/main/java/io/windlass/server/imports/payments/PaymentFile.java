@@ -1,7 +1,8 @@
 package io.windlass.server.imports.payments;
 
-import io.windlass.server.imports.rows.CsvRowReader;
-import io.windlass.server.imports.rows.Row;
+import io.windlass.base.csv.CsvReader;
+import io.windlass.base.csv.Row;
+import io.windlass.server.imports.rows.FileEncoding;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,12 +16,12 @@ public final class PaymentFile implements Closeable {
     private static final Map<String, String> CURRENCY_SIGNS = Map.of("€", "EUR", "£", "GBP");
 
     private final PaymentFormat format;
-    private final CsvRowReader rows;
+    private final CsvReader rows;
 
     /** Opens a file with the given format. */
     public PaymentFile(Path file, PaymentFormat format) throws IOException {
         this.format = format;
-        this.rows = new CsvRowReader(file, format.charset(), format.separator());
+        this.rows = FileEncoding.csv(file, format.charset()).rows(format.separator());
     }
 
     /** The next line, empty at the end; titles, totals and empty rows are skipped. */

@@ -1,10 +1,10 @@
 package io.windlass.server.imports.payments;
 
-import io.windlass.server.imports.rows.CsvRowReader;
+import io.windlass.base.csv.CsvFile;
+import io.windlass.base.csv.CsvReader;
+import io.windlass.base.csv.Row;
 import io.windlass.server.imports.rows.FileEncoding;
-import io.windlass.server.imports.rows.Row;
 import io.windlass.server.imports.rows.UnclearFileException;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -23,20 +23,13 @@ import java.util.regex.Pattern;
  */
 public record PaymentFormat(
         Charset charset, char separator, ColumnPositions heading, long firstLine, char decimal) {
-    private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
 
     /** The number of required columns: all but the time. */
     private static final int COLUMNS_MIN = 5;
 
-    /** The rows allowed above the heading, for a title and notes. */
-    private static final int ROWS_ABOVE = 30;
-
     /** Matches the first cell of a summary row below the payments. */
     private static final Pattern TOTAL =
             Pattern.compile("|(grand |sub-?)?total.*|sum|balance.*", Pattern.CASE_INSENSITIVE);
-
-    /** The file that a spreadsheet writes may begin with a line that names the separator. */
-    private static final String SEPARATOR_LINE = "sep=";
 
     /**
      * Finds the format of a file; reads all of it.
@@ -71,13 +64,14 @@ public record PaymentFormat(
     }
 
     private static PaymentFormat table(Path file, Charset charset) throws IOException {
-        List<Character> separators = named(file, charset).map(List::of).orElse(SEPARATORS);
-        for (char separator : separators) {
-            Optional<PaymentFormat> found = withHeading(file, charset, separator);
-            if (found.isPresent()) {
-                return found.get();
-            }
+        CsvFile csv = FileEncoding.csv(file, charset);
+        Optional<CsvFile.Header<ColumnPositions>> header = csv.header(ColumnPositions::of);
+        if (header.isPresent()) {
+            long next = header.get().row().number() + 1;
+            return new PaymentFormat(
+                    charset, header.get().separator(), header.get().columns(), next, '.');
         }
+        List<Character> separators = csv.separators();
         for (char separator : separators) {
             Optional<PaymentFormat> found = withoutHeading(file, charset, separator);
             if (found.isPresent()) {
@@ -87,39 +81,13 @@ public record PaymentFormat(
         return new PaymentFormat(charset, separators.get(0), ColumnPositions.USUAL, 1, '.');
     }
 
-    private static Optional<Character> named(Path file, Charset charset) throws IOException {
-        try (BufferedReader text = FileEncoding.reader(file, charset)) {
-            String line = Optional.ofNullable(text.readLine()).orElse("").replace("\uFEFF", "");
-            boolean isNamed =
-                    line.startsWith(SEPARATOR_LINE) && line.length() > SEPARATOR_LINE.length();
-            return isNamed ? Optional.of(line.charAt(SEPARATOR_LINE.length())) : Optional.empty();
-        }
-    }
-
-    private static Optional<PaymentFormat> withHeading(Path file, Charset charset, char separator)
-            throws IOException {
-        try (CsvRowReader rows = new CsvRowReader(file, charset, separator)) {
-            for (int i = 0; i < ROWS_ABOVE; i++) {
-                Optional<Row> row = rows.next();
-                Optional<ColumnPositions> heading =
-                        row.isPresent() ? ColumnPositions.of(row.get()) : Optional.empty();
-                if (heading.isPresent()) {
-                    long next = row.get().number() + 1;
-                    return Optional.of(
-                            new PaymentFormat(charset, separator, heading.get(), next, '.'));
-                }
-            }
-            return Optional.empty();
-        }
-    }
-
     /**
      * Accepts only a file that begins with payments: an unrecognized heading may mean that the
      * columns are in another order.
      */
     private static Optional<PaymentFormat> withoutHeading(
             Path file, Charset charset, char separator) throws IOException {
-        try (CsvRowReader rows = new CsvRowReader(file, charset, separator)) {
+        try (CsvReader rows = FileEncoding.csv(file, charset).rows(separator)) {
             Optional<Row> first = rows.next();
             if (first.isEmpty() || first.get().cells().size() < COLUMNS_MIN) {
                 return Optional.empty();
@@ -140,7 +108,7 @@ public record PaymentFormat(
 
     private char decimalMark(Path file, Hints hints) throws IOException {
         DecimalMark mark = new DecimalMark();
-        try (CsvRowReader rows = new CsvRowReader(file, charset, separator)) {
+        try (CsvReader rows = FileEncoding.csv(file, charset).rows(separator)) {
             for (Optional<Row> row = rows.next(); row.isPresent(); row = rows.next()) {
                 if (row.get().isWhole() && !isBesideThePayments(row.get())) {
                     String currency = heading.cell(row.get(), PaymentColumn.CURRENCY);

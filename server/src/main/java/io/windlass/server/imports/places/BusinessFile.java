@@ -3,31 +3,26 @@ package io.windlass.server.imports.places;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.windlass.server.imports.rows.CsvRowReader;
+import io.windlass.base.csv.CsvFile;
+import io.windlass.base.csv.CsvReader;
+import io.windlass.base.csv.Row;
 import io.windlass.server.imports.rows.FileEncoding;
-import io.windlass.server.imports.rows.Row;
 import io.windlass.server.imports.rows.UnclearFileException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Detects the format of a file and reads its businesses. */
 final class BusinessFile {
-    private static final String SEPARATORS = ",;\t|";
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final List<BusinessField> NEEDED =
             List.of(BusinessField.NAME, BusinessField.LATITUDE, BusinessField.LONGITUDE);
-    private static final int LINES_ABOVE = 30;
 
     private final Path path;
     private final Charset charset;
@@ -71,61 +66,38 @@ final class BusinessFile {
     }
 
     private void readRows() throws IOException {
-        Heading heading = heading();
-        try (CsvRowReader rows = new CsvRowReader(path, charset, heading.separator)) {
-            List<String> names = List.of();
-            for (Optional<Row> row = rows.next(); row.isPresent(); row = rows.next()) {
-                if (row.get().number() == heading.line) {
-                    names = row.get().cells();
-                } else if (row.get().number() > heading.line) {
-                    items.accept(item(names, row.get()));
-                }
-            }
+        CsvFile csv = FileEncoding.csv(path, charset);
+        // The row that lacks the fewest columns is the header, or the one to complain about.
+        Optional<CsvFile.Header<List<BusinessField>>> best = Optional.empty();
+        for (int most = 0; best.isEmpty() && most <= NEEDED.size(); most++) {
+            int missingMax = most;
+            best =
+                    csv.header(
+                            row ->
+                                    Optional.of(missing(row))
+                                            .filter(all -> all.size() <= missingMax));
         }
-    }
-
-    /** The first line that names the columns: a title and notes may stand above it. */
-    private Heading heading() throws IOException {
-        List<Heading> lines = new ArrayList<>();
-        try (BufferedReader text = FileEncoding.reader(path, charset)) {
-            String line = text.readLine();
-            while (line != null && lines.size() < LINES_ABOVE) {
-                lines.add(Heading.of(lines.size() + 1, clean(line)));
-                line = text.readLine();
-            }
-        }
-        Heading best =
-                lines.stream()
-                        .min(Comparator.comparingInt(one -> one.missing.size()))
-                        .orElseThrow();
-        if (!best.missing.isEmpty()) {
+        var header = best.orElseThrow(() -> new UnclearFileException("the file is empty"));
+        if (!header.columns().isEmpty()) {
             throw new UnclearFileException(
-                    best.line,
+                    header.row().number(),
                     "no column "
-                            + best.missing.get(0).word()
+                            + header.columns().get(0).word()
                             + "; name the columns name,latitude,longitude and, if you have"
                             + " them, business_id,category,address,hours,time_zone");
         }
-        return best;
+        try (CsvReader rows = csv.rowsBelow(header)) {
+            for (Optional<Row> row = rows.next(); row.isPresent(); row = rows.next()) {
+                items.accept(item(header.row().cells(), row.get()));
+            }
+        }
     }
 
-    /**
-     * A line that may name the columns.
-     *
-     * @param missing the columns that a business needs and the line does not name
-     */
-    private record Heading(long line, char separator, List<BusinessField> missing) {
-        static Heading of(long line, String text) {
-            char separator = separatorOf(text);
-            Set<BusinessField> named =
-                    Arrays.stream(text.split(Pattern.quote(Character.toString(separator)), -1))
-                            .flatMap(name -> BusinessField.named(name).stream())
-                            .collect(Collectors.toSet());
-            return new Heading(
-                    line,
-                    separator,
-                    NEEDED.stream().filter(member -> !named.contains(member)).toList());
-        }
+    /** The columns that a business needs and a row does not name. */
+    private static List<BusinessField> missing(Row row) {
+        List<BusinessField> missing = new ArrayList<>(NEEDED);
+        row.cells().forEach(name -> BusinessField.named(name).ifPresent(missing::remove));
+        return missing;
     }
 
     private static Item item(List<String> heading, Row row) {
@@ -185,21 +157,6 @@ final class BusinessFile {
                             ? BusinessMapper.item(where, one)
                             : Item.unreadable(where, "no JSON object"));
         }
-    }
-
-    private static char separatorOf(String heading) {
-        char best = SEPARATORS.charAt(0);
-        for (int i = 0; i < SEPARATORS.length(); i++) {
-            char one = SEPARATORS.charAt(i);
-            if (count(heading, one) > count(heading, best)) {
-                best = one;
-            }
-        }
-        return best;
-    }
-
-    private static long count(String text, char sign) {
-        return text.chars().filter(one -> one == sign).count();
     }
 
     private static Optional<JsonObject> object(String text) {

@@ -1,5 +1,7 @@
 package io.windlass.server.imports.rows;
 
+import io.windlass.base.csv.CsvFile;
+import io.windlass.base.csv.TextEncoding;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,10 +15,6 @@ import java.nio.file.Path;
 
 /** Finds the encoding of a text file: UTF-8 or UTF-16, with or without a byte order mark. */
 public final class FileEncoding {
-    private static final int BEGINNING = 1_024;
-
-    /** Every second byte of Latin text in UTF-16 is zero; other scripts still have separators. */
-    private static final int ZEROS_OF_UTF_16 = 10;
 
     private FileEncoding() {}
 
@@ -24,32 +22,13 @@ public final class FileEncoding {
     public static Charset of(Path file) throws IOException {
         byte[] beginning;
         try (InputStream bytes = Files.newInputStream(file)) {
-            beginning = bytes.readNBytes(BEGINNING);
+            beginning = bytes.readNBytes(TextEncoding.BEGINNING_BYTES);
         }
-        Charset charset = guess(beginning);
+        Charset charset = TextEncoding.guess(beginning);
         if (charset.equals(StandardCharsets.UTF_8)) {
             check(file);
         }
         return charset;
-    }
-
-    private static Charset guess(byte[] beginning) {
-        int first = beginning.length < 2 ? 0 : ((beginning[0] & 0xff) << 8) | (beginning[1] & 0xff);
-        if (first == 0xfeff || zerosFrom(beginning, 0) * ZEROS_OF_UTF_16 > beginning.length) {
-            return StandardCharsets.UTF_16BE;
-        }
-        if (first == 0xfffe || zerosFrom(beginning, 1) * ZEROS_OF_UTF_16 > beginning.length) {
-            return StandardCharsets.UTF_16LE;
-        }
-        return StandardCharsets.UTF_8;
-    }
-
-    private static int zerosFrom(byte[] bytes, int start) {
-        int zeros = 0;
-        for (int i = start; i < bytes.length; i += 2) {
-            zeros += bytes[i] == 0 ? 1 : 0;
-        }
-        return zeros;
     }
 
     /** In UTF-8 a line break is never part of another character, so each line is checked alone. */
@@ -72,5 +51,10 @@ public final class FileEncoding {
     /** Opens a file. */
     public static BufferedReader reader(Path file, Charset charset) throws IOException {
         return new BufferedReader(new InputStreamReader(Files.newInputStream(file), charset));
+    }
+
+    /** A file as CSV in which a stray quote spoils only its own row. */
+    public static CsvFile csv(Path file, Charset charset) {
+        return new CsvFile(() -> reader(file, charset), CsvFile.Quotes.STRICT);
     }
 }

@@ -1,2 +1,2 @@
-/** Reads tables in text (CSV) as programs and people save them, one row after the other. */
+/** Opens the text files of imports, and refuses those that can be read in two ways. */
 package io.windlass.server.imports.rows;

@@ -1,15 +1,25 @@
 package io.windlass.features.payment.reconciliation;
 
+import io.windlass.base.csv.CsvFile;
+import io.windlass.base.csv.CsvReader;
+import io.windlass.base.csv.Row;
+import io.windlass.base.csv.TextEncoding;
 import io.windlass.features.payment.state.SettlementItem.Kind;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,8 +31,6 @@ import java.util.regex.Pattern;
  * @param trouble why the file cannot be read; empty if it can
  */
 record SettlementFile(List<Line> lines, String trouble) {
-    private static final char[] SEPARATORS = {';', ',', '\t', '|'};
-    private static final int HEADING_MAX = 30;
     private static final int DIGITS_MAX = 15;
     private static final int AMOUNT_CHARS_MAX = 60;
 
@@ -58,42 +66,50 @@ record SettlementFile(List<Line> lines, String trouble) {
 
     static SettlementFile read(byte[] bytes) {
         String text = decode(bytes);
-        String trouble = "the file has no heading with a reference and an amount: send it as CSV";
-        for (char separator : SEPARATORS) {
-            List<List<String>> rows = rows(text, separator);
-            for (int i = 0; i < Math.min(HEADING_MAX, rows.size()); i++) {
-                SettlementColumns columns = new SettlementColumns(rows.get(i));
-                if (columns.isHeading()) {
-                    return new SettlementFile(lines(columns, rows, i), "");
-                }
-                if (columns.lacksMetadata()) {
-                    trouble =
-                            "Stripe's report has no payment ids: export it with the columns"
-                                    + " payment_metadata[payment_id]"
-                                    + " and refund_metadata[refund_id]";
-                }
+        CsvFile csv =
+                new CsvFile(
+                        () -> new BufferedReader(new StringReader(text)), CsvFile.Quotes.LENIENT);
+        try {
+            var header = header(csv, SettlementColumns::isHeading);
+            if (header.isPresent()) {
+                return new SettlementFile(lines(csv, header.get()), "");
             }
+            return new SettlementFile(
+                    List.of(),
+                    header(csv, SettlementColumns::lacksMetadata).isPresent()
+                            ? "Stripe's report has no payment ids: export it with the columns"
+                                    + " payment_metadata[payment_id] and refund_metadata[refund_id]"
+                            : "the file has no heading with a reference and an amount: send it as CSV");
+        } catch (IOException | UncheckedIOException unreadable) {
+            return new SettlementFile(List.of(), "the file is not CSV: " + unreadable.getMessage());
         }
-        return new SettlementFile(List.of(), trouble);
+    }
+
+    private static Optional<CsvFile.Header<SettlementColumns>> header(
+            CsvFile csv, Predicate<SettlementColumns> wanted) throws IOException {
+        return csv.header(row -> Optional.of(new SettlementColumns(row.cells())).filter(wanted));
     }
 
     boolean isReadable() {
         return trouble.isEmpty();
     }
 
-    private static List<Line> lines(
-            SettlementColumns columns, List<List<String>> rows, int headingIndex) {
+    private static List<Line> lines(CsvFile csv, CsvFile.Header<SettlementColumns> header)
+            throws IOException {
+        SettlementColumns columns = header.columns();
         List<Line> lines = new ArrayList<>();
         Map<String, Integer> reversals = new HashMap<>();
-        for (int i = headingIndex + 1; i < rows.size(); i++) {
-            List<String> row = rows.get(i);
-            Optional<Line> line =
-                    row.equals(rows.get(headingIndex))
-                            ? Optional.empty()
-                            : columns.line(row, i + 1);
-            line.ifPresent(lines::add);
-            if (line.isPresent() && columns.isReversal(row)) {
-                reversals.merge(line.get().name(), 1, Integer::sum);
+        try (CsvReader rows = csv.rowsBelow(header)) {
+            for (Optional<Row> row = rows.next(); row.isPresent(); row = rows.next()) {
+                List<String> cells = row.get().cells();
+                Optional<Line> line =
+                        cells.equals(header.row().cells())
+                                ? Optional.empty()
+                                : columns.line(cells, (int) row.get().number());
+                line.ifPresent(lines::add);
+                if (line.isPresent() && columns.isReversal(cells)) {
+                    reversals.merge(line.get().name(), 1, Integer::sum);
+                }
             }
         }
         // Each reversal makes one line of its entry a failed one, wherever that line stands.
@@ -124,64 +140,22 @@ record SettlementFile(List<Line> lines, String trouble) {
                 : Optional.of(Long.parseLong(digits));
     }
 
-    /** Cells may stand in quotes, and then hold separators, line feeds and doubled quotes. */
-    private static List<List<String>> rows(String text, char separator) {
-        List<List<String>> rows = new ArrayList<>();
-        List<String> row = new ArrayList<>();
-        StringBuilder cell = new StringBuilder();
-        boolean isQuoted = false;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' && (isQuoted || isBlank(cell))) {
-                boolean isDoubled = isQuoted && i + 1 < text.length() && text.charAt(i + 1) == '"';
-                if (isDoubled) {
-                    cell.append(c);
-                    i++;
-                } else {
-                    cell.setLength(isQuoted ? cell.length() : 0);
-                    isQuoted = !isQuoted;
-                }
-            } else if (isQuoted || (c != separator && c != '\n' && c != '\r')) {
-                cell.append(c);
-            } else if (c != '\r' || !text.startsWith("\n", i + 1)) {
-                row.add(cell.toString());
-                cell.setLength(0);
-                if (c != separator) {
-                    rows.add(row);
-                    row = new ArrayList<>();
-                }
-            }
-        }
-        row.add(cell.toString());
-        rows.add(row);
-        return rows;
-    }
-
-    /** Looks from the end, so that a long cell is not read again for each of its quotes. */
-    private static boolean isBlank(StringBuilder cell) {
-        int end = cell.length();
-        while (end > 0 && cell.charAt(end - 1) == ' ') {
-            end--;
-        }
-        return end == 0;
-    }
-
+    /** Text that is neither UTF-16 nor UTF-8 is in the code page of western spreadsheets. */
     private static String decode(byte[] bytes) {
-        int first = bytes.length < 2 ? 0 : (bytes[0] & 0xFF) << Byte.SIZE | (bytes[1] & 0xFF);
-        if (first == 0xFFFE || ((first & 0xFF) == 0 && first != 0)) {
-            return new String(bytes, StandardCharsets.UTF_16LE).replace("\uFEFF", "");
-        }
-        if (first == 0xFEFF) {
-            return new String(bytes, StandardCharsets.UTF_16BE).replace("\uFEFF", "");
-        }
+        Charset charset =
+                TextEncoding.guess(
+                        Arrays.copyOf(bytes, Math.min(bytes.length, TextEncoding.BEGINNING_BYTES)));
+        boolean isCodePage = charset.equals(StandardCharsets.UTF_8) && !isUtf8(bytes);
+        return new String(bytes, isCodePage ? Charset.forName("windows-1252") : charset)
+                .replace("\uFEFF", "");
+    }
+
+    private static boolean isUtf8(byte[] bytes) {
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString()
-                    .replace("\uFEFF", "");
+            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
+            return true;
         } catch (CharacterCodingException notUtf8) {
-            return new String(bytes, Charset.forName("windows-1252"));
+            return false;
         }
     }
 }

@@ -103,6 +103,20 @@ class SettlementFileTest {
     }
 
     @Test
+    void rowsAreNumberedAsInASpreadsheetAndStrayQuotesAreText() {
+        String text =
+                "reference,amount,note\n\np-1,1.00,\"a\n\n\n\n\n\n\nb\"\n\"p\"-2,2.00,5\" disk\np-3,3.00,\"open";
+
+        SettlementFile file = SettlementFile.read(text.getBytes(StandardCharsets.UTF_8));
+
+        assertEquals(
+                List.of("3 p-1 1.00", "4 p-2 2.00", "5 p-3 3.00"),
+                file.lines().stream()
+                        .map(one -> one.row() + " " + one.reference() + " " + one.amount())
+                        .toList());
+    }
+
+    @Test
     void aFileWithoutAHeadingIsNotReadable() {
         assertFalse(
                 SettlementFile.read("p-1,30.00\n".getBytes(StandardCharsets.UTF_8)).isReadable());

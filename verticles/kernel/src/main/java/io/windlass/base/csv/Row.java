@@ -1,4 +1,4 @@
-package io.windlass.server.imports.rows;
+package io.windlass.base.csv;
 
 import java.util.List;
 

@@ -1,11 +1,9 @@
-package io.windlass.server.imports.rows;
+package io.windlass.base.csv;
 
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,11 +14,8 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
-/**
- * Reads CSV rows (RFC 4180) one by one, so that a stray quote spoils only its own row. Empty rows
- * are skipped.
- */
-public final class CsvRowReader implements Closeable {
+/** Reads the rows of a {@link CsvFile} (RFC 4180) one by one, and skips empty ones. */
+public final class CsvReader implements Closeable {
     /** A quoted cell may contain line breaks; this limit keeps it from swallowing the file. */
     private static final int LINES_PER_ROW = 5;
 
@@ -29,21 +24,35 @@ public final class CsvRowReader implements Closeable {
     private final BufferedReader text;
     private final CSVFormat format;
     private final Deque<String> ahead = new ArrayDeque<>();
+
+    /** All records of a lenient file. A strict one is parsed line by line. */
+    private final Optional<Iterator<CSVRecord>> records;
+
     private long number;
 
-    /** Opens a file. */
-    public CsvRowReader(Path file, Charset charset, char separator) throws IOException {
-        text = FileEncoding.reader(file, charset);
-        format =
+    CsvReader(BufferedReader text, char separator, CsvFile.Quotes quotes) throws IOException {
+        boolean isLenient = quotes == CsvFile.Quotes.LENIENT;
+        this.text = text;
+        this.format =
                 CSVFormat.RFC4180
                         .builder()
                         .setDelimiter(separator)
                         .setIgnoreSurroundingSpaces(separator != '\t')
+                        .setLenientEof(isLenient)
+                        .setTrailingData(isLenient)
                         .get();
+        this.records = isLenient ? Optional.of(format.parse(text).iterator()) : Optional.empty();
     }
 
     /** The next row, empty at the end. */
     public Optional<Row> next() throws IOException {
+        while (records.isPresent() && records.get().hasNext()) {
+            CSVRecord record = records.get().next();
+            Row row = new Row(record.getRecordNumber(), cells(record), true);
+            if (!row.cells().isEmpty()) {
+                return Optional.of(row);
+            }
+        }
         for (String line = line(); line != null; line = line()) {
             number++;
             String content = number == 1 ? line.replace(BYTE_ORDER_MARK, "") : line;
@@ -91,17 +100,19 @@ public final class CsvRowReader implements Closeable {
     private Optional<List<String>> cells(String content) throws IOException {
         try (CSVParser parser = CSVParser.parse(content, format)) {
             Iterator<CSVRecord> rows = parser.iterator();
-            List<String> cells = new ArrayList<>();
-            if (rows.hasNext()) {
-                rows.next().forEach(cell -> cells.add(trimmed(cell)));
-            }
-            while (!cells.isEmpty() && cells.get(cells.size() - 1).isEmpty()) {
-                cells.remove(cells.size() - 1);
-            }
-            return Optional.of(cells);
+            return Optional.of(rows.hasNext() ? cells(rows.next()) : List.of());
         } catch (UncheckedIOException e) {
             return Optional.empty();
         }
+    }
+
+    private static List<String> cells(CSVRecord record) {
+        List<String> cells = new ArrayList<>(record.size());
+        record.forEach(cell -> cells.add(trimmed(cell)));
+        while (!cells.isEmpty() && cells.get(cells.size() - 1).isEmpty()) {
+            cells.remove(cells.size() - 1);
+        }
+        return cells;
     }
 
     /** Also trims non-breaking spaces, which spreadsheets and web pages use. */
