@@ -1,17 +1,15 @@
 package io.windlass.server.demo;
 
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.windlass.server.imports.payments.Hints;
 import io.windlass.server.imports.payments.PaymentFormat;
 import io.windlass.server.imports.rows.UnclearFileException;
+import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -92,13 +90,13 @@ public final class Demo {
         }
     }
 
-    private int post(DemoOptions options, Path file, URI node)
+    private int post(DemoOptions options, Path file, URI address)
             throws IOException, InterruptedException {
         PaymentFormat format = format(file, options.hints());
-        HttpClient client = HttpClient.newHttpClient();
-        get(client, node, "/health/ready");
         Vertx vertx = Vertx.vertx();
         try {
+            NodeApi node = new NodeApi(vertx, address, "");
+            get(node, address, "/health/ready");
             boolean terminal = Boolean.getBoolean(TERMINAL);
             DemoRun run = new DemoRun(vertx, node, err, terminal);
             DemoRun.Result result = run.run(file, format, options.externals());
@@ -108,7 +106,7 @@ public final class Demo {
                 err.println("the times in the file are not kept: payments have that of the ledger");
             }
             if (result.isDelivered()) {
-                report.print(new JsonObject(get(client, node, "/v1/audit/trial-balance")));
+                report.print(get(node, address, "/v1/audit/trial-balance"));
                 return 0;
             }
             err.println(
@@ -134,19 +132,17 @@ public final class Demo {
         return URI.create("http://127.0.0.1:" + port);
     }
 
-    private static String get(HttpClient client, URI node, String path)
-            throws IOException, InterruptedException {
+    private static JsonObject get(NodeApi node, URI address, String path) throws IOException {
+        NodeApi.Response response;
         try {
-            HttpRequest request = HttpRequest.newBuilder(node.resolve(path)).build();
-            HttpResponse<String> response =
-                    client.send(request, HttpResponse.BodyHandlers.ofString());
-            if (response.statusCode() != 200) {
-                throw new IOException(node + path + " says " + response.body());
-            }
-            return response.body();
-        } catch (ConnectException e) {
+            response = node.exchange("GET", path, NodeApi.JSON, Buffer.buffer());
+        } catch (IOException e) {
             throw new IOException(
-                    "nothing listens at " + node + "; start a node with scripts/run first", e);
+                    "nothing listens at " + address + "; start a node with scripts/run first", e);
         }
+        if (response.status() != 200) {
+            throw new IOException(address + path + " says " + response.body());
+        }
+        return response.json();
     }
 }

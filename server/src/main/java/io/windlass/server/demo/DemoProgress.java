@@ -1,11 +1,11 @@
 package io.windlass.server.demo;
 
+import io.windlass.server.progress.ProgressBar;
 import java.io.PrintStream;
 import java.util.Locale;
 
 /** Shows progress: a bar on a terminal, otherwise an occasional line. */
 final class DemoProgress {
-    private static final int WIDTH = 30;
     private static final long BAR_MILLIS = 200;
     private static final long LINE_MILLIS = 5_000;
     private static final double NANOS_PER_SECOND = 1e9;
@@ -37,7 +37,10 @@ final class DemoProgress {
 
     /** Shows the current progress. */
     void show() {
-        out.print(terminal ? "\r" + bar() + text() + "\u001B[K" : name + ": " + text() + "\n");
+        out.print(
+                terminal
+                        ? "\r" + ProgressBar.draw(name, tally.all(), total) + text() + "\u001B[K"
+                        : name + ": " + text() + "\n");
         out.flush();
     }
 
@@ -52,11 +55,6 @@ final class DemoProgress {
     /** The rate per second since the start. */
     double rate() {
         return tally.all() * NANOS_PER_SECOND / Math.max(1, System.nanoTime() - startNanos);
-    }
-
-    private String bar() {
-        int full = total == 0 ? WIDTH : (int) Math.min(WIDTH, tally.all() * WIDTH / total);
-        return name + " [" + "#".repeat(full) + ".".repeat(WIDTH - full) + "] ";
     }
 
     private String text() {

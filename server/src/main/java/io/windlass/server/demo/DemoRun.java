@@ -7,9 +7,9 @@ import io.vertx.core.json.JsonObject;
 import io.windlass.server.imports.payments.PaymentFile;
 import io.windlass.server.imports.payments.PaymentFormat;
 import io.windlass.server.imports.payments.PaymentLine;
+import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ final class DemoRun {
      * @param err receives progress and reports of bad lines
      * @param terminal whether {@code err} is a terminal
      */
-    DemoRun(Vertx vertx, URI node, PrintStream err, boolean terminal) {
+    DemoRun(Vertx vertx, NodeApi node, PrintStream err, boolean terminal) {
         this.vertx = vertx;
         this.loop = vertx.getOrCreateContext();
         this.delivery = new RequestSender(vertx, node);

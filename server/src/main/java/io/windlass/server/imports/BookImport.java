@@ -3,6 +3,7 @@ package io.windlass.server.imports;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.windlass.server.imports.rows.UnclearFileException;
+import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URLEncoder;

@@ -1,7 +1,9 @@
 package io.windlass.server.imports;
 
+import io.vertx.core.Vertx;
 import io.windlass.server.imports.places.BusinessImport;
 import io.windlass.server.imports.rows.FileEncoding;
+import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -80,14 +82,14 @@ public final class Import implements Callable<Integer> {
         if (!Files.isRegularFile(file)) {
             throw new IOException("there is no file " + file);
         }
-        URI node = URI.create(target.contains("://") ? target : "http://" + target);
+        URI address = URI.create(target.contains("://") ? target : "http://" + target);
+        NodeApi node = new NodeApi(Vertx.vertx(), address, key);
         Charset charset = encoding.isPresent() ? encoding.get() : FileEncoding.of(file);
         Optional<List<ImportedTransfer>> bookings = bookings(file, charset, bank);
         boolean isWhole =
                 bookings.isPresent()
-                        ? new BookImport(new NodeApi(node, key))
-                                .run(bookings.get(), System.out, System.err)
-                        : new BusinessImport().run(file, Optional.of(charset), node, key);
+                        ? new BookImport(node).run(bookings.get(), System.out, System.err)
+                        : new BusinessImport().run(file, Optional.of(charset), node);
         return isWhole ? 0 : 1;
     }
 

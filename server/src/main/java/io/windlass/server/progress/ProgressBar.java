@@ -7,7 +7,7 @@ public final class ProgressBar {
     /** Set by the scripts when output goes to a terminal, which not all JVM versions can detect. */
     private static final String TERMINAL = "windlass.terminal";
 
-    private static final int WIDTH = 40;
+    private static final int WIDTH = 30;
     private static final int PERCENT = 100;
 
     private final PrintStream terminal;
@@ -36,19 +36,16 @@ public final class ProgressBar {
         }
         nameShown = name;
         percentShown = percent;
-        int full = (int) (percent * WIDTH / PERCENT);
-        terminal.print(
-                "\r"
-                        + name
-                        + " ["
-                        + "#".repeat(full)
-                        + ".".repeat(WIDTH - full)
-                        + "] "
-                        + percent
-                        + " %");
+        terminal.print("\r" + draw(name, done, of) + percent + " %");
         if (percent == PERCENT) {
             terminal.println();
         }
         terminal.flush();
+    }
+
+    /** The name and the bar, for a caller that adds its own figures. */
+    public static String draw(String name, long done, long of) {
+        int full = of == 0 ? WIDTH : (int) Math.min(WIDTH, done * WIDTH / of);
+        return name + " [" + "#".repeat(full) + ".".repeat(WIDTH - full) + "] ";
     }
 }

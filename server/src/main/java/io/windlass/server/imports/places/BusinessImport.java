@@ -1,7 +1,7 @@
 package io.windlass.server.imports.places;
 
+import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,9 +18,8 @@ public final class BusinessImport {
     private long refused;
 
     /** Imports a file and prints the counts; true if no business was refused. */
-    public boolean run(Path file, Optional<Charset> encoding, URI node, String key)
-            throws IOException {
-        BusinessUpload delivery = new BusinessUpload(node, key);
+    public boolean run(Path file, Optional<Charset> encoding, NodeApi node) throws IOException {
+        BusinessUpload delivery = new BusinessUpload(node);
         BusinessFile.read(file, encoding, item -> take(item, delivery));
         deliver(delivery);
         System.out.println(taken + " businesses taken, " + refused + " refused");

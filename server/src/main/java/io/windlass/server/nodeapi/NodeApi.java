@@ -1,0 +1,114 @@
+package io.windlass.server.nodeapi;
+
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+
+/** Sends requests to one node. Any thread; only {@link #request} may be called on an event loop. */
+public final class NodeApi {
+    public static final String JSON = "application/json";
+
+    private static final int CONNECTIONS = 128;
+    private static final long TIMEOUT_MILLIS = 60_000;
+    private static final int PROBLEM = 300;
+    private static final int NOT_FOUND = 404;
+
+    private final HttpClient client;
+    private final URI node;
+    private final String key;
+
+    /** A complete response. */
+    public record Response(int status, MultiMap headers, Buffer body) {
+        /** The body; without members unless it is a JSON object. */
+        public JsonObject json() {
+            return body.length() > 0 && body.getByte(0) == '{'
+                    ? body.toJsonObject()
+                    : new JsonObject();
+        }
+
+        /** The reason of a refusal. */
+        public String detail() {
+            return json().getString("detail", "status " + status);
+        }
+    }
+
+    /** Creates the client; {@code key} is empty if the node needs no API key. */
+    public NodeApi(Vertx vertx, URI node, String key) {
+        this.client = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(CONNECTIONS));
+        this.node = node;
+        this.key = key;
+    }
+
+    /** Sends a request; {@code type} is the media type of its body and of the answer. */
+    public Future<Response> request(String method, String path, String type, Buffer body) {
+        RequestOptions options =
+                new RequestOptions()
+                        .setMethod(HttpMethod.valueOf(method))
+                        .setAbsoluteURI(node.resolve(path).toASCIIString())
+                        .setTimeout(TIMEOUT_MILLIS)
+                        .putHeader("Accept", type)
+                        .putHeader("Content-Type", type);
+        if (!key.isEmpty()) {
+            options.putHeader("Authorization", "Bearer " + key);
+        }
+        return client.request(options)
+                .compose(
+                        request ->
+                                request.send(body)
+                                        .compose(
+                                                response ->
+                                                        response.body()
+                                                                .map(
+                                                                        all ->
+                                                                                new Response(
+                                                                                        response
+                                                                                                .statusCode(),
+                                                                                        response
+                                                                                                .headers(),
+                                                                                        all))));
+    }
+
+    /** Sends a request and waits for its response. */
+    public Response exchange(String method, String path, String type, Buffer body)
+            throws IOException {
+        try {
+            return request(method, path, type, body)
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join();
+        } catch (CompletionException e) {
+            throw new IOException("nothing answers at " + node.getAuthority(), e.getCause());
+        }
+    }
+
+    /** Reads a document; empty if there is none. */
+    public Optional<JsonObject> get(String path) throws IOException {
+        Response response = exchange("GET", path, JSON, Buffer.buffer());
+        return response.status == NOT_FOUND
+                ? Optional.empty()
+                : Optional.of(success(path, response));
+    }
+
+    /** Sends a document and returns the answer; throws if the node refuses it. */
+    public JsonObject send(String method, String path, JsonObject body) throws IOException {
+        return success(path, exchange(method, path, JSON, body.toBuffer()));
+    }
+
+    private JsonObject success(String path, Response response) throws IOException {
+        JsonObject body = response.json();
+        if (response.status >= PROBLEM || body.isEmpty()) {
+            throw new IOException(node.resolve(path).getPath() + ": " + response.detail());
+        }
+        return body;
+    }
+}

@@ -1,0 +1,2 @@
+/** The HTTP client through which the import and the demo talk to a node. */
+package io.windlass.server.nodeapi;
