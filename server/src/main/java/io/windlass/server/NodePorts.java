@@ -12,11 +12,11 @@ import io.windlass.edge.http.HttpVerticle;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.listener.OpenConnections;
+import io.windlass.edge.listener.PortVerticle;
 import io.windlass.edge.listener.ReplyRoom;
 import io.windlass.edge.listener.SlowClients;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.edge.resp.RespSettings;
-import io.windlass.edge.resp.RespVerticle;
 import io.windlass.edge.resp.SharedResp;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.server.config.NodeConfig;
@@ -95,8 +95,8 @@ final class NodePorts {
         SharedResp shared = SharedResp.of(registry, http.callers(), all, http.bodies(), replies);
         return servers.deploy(
                 "Redis protocol",
-                () -> new RespVerticle(settings, features, service, shared),
-                RespVerticle::port,
+                () -> shared.server(settings, features, service),
+                PortVerticle::port,
                 settings.address());
     }
 

@@ -6,8 +6,8 @@ import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.kafkawire.SharedWire;
 import io.windlass.edge.kafkawire.WireNodes;
 import io.windlass.edge.kafkawire.WireSettings;
-import io.windlass.edge.kafkawire.WireVerticle;
 import io.windlass.edge.listener.OpenConnections;
+import io.windlass.edge.listener.PortVerticle;
 import io.windlass.edge.listener.ReplyRoom;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.RunService;
@@ -40,8 +40,8 @@ record QueuePort(
                 SharedWire.of(registry, http.callers(), all, http.bodies(), replies, nodes);
         return servers.deploy(
                 "Kafka protocol",
-                () -> new WireVerticle(settings.get(), features, service, shared),
-                WireVerticle::port,
+                () -> shared.server(settings.get(), features, service),
+                PortVerticle::port,
                 settings.get().address());
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.server.systems;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.windlass.edge.cluster.PeerLink;
 import io.windlass.edge.external.kafka.KafkaTrails;
 import io.windlass.edge.locations.TrailPeers;
 import io.windlass.edge.locations.TrailStore;
@@ -58,7 +59,8 @@ public final class LiveLocations {
                                 new TrailStore(
                                         vertx,
                                         new SystemClock(),
-                                        new TrailPeers(links.apply(TrailStore.LINK), others),
+                                        new TrailPeers(
+                                                links.apply(PeerLink.LOCATIONS.number()), others),
                                         root.resolve(TrailStore.DIRECTORY),
                                         days));
         this.topic =
@@ -92,7 +94,7 @@ public final class LiveLocations {
                 new SignalRoutes.Network(
                         config.peers().node(),
                         new SecureRandom().nextInt(),
-                        links.apply(SignalRoutes.LINK),
+                        links.apply(PeerLink.SIGNALS.number()),
                         new SystemClock());
         service.desks().join(vertx, network, features);
     }

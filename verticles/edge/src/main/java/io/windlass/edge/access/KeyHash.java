@@ -1,13 +1,11 @@
 package io.windlass.edge.access;
 
+import io.windlass.base.wire.Hmac;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** The SHA-256 of a key's id and secret (FIPS 180-4). Immutable, compared in constant time. */
 public final class KeyHash {
@@ -35,13 +33,7 @@ public final class KeyHash {
 
     /** The HMAC-SHA256 of a text keyed with this hash (RFC 2104). */
     byte[] sign(String text) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(bytes, "HmacSHA256"));
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HmacSHA256", e);
-        }
+        return Hmac.of(bytes, text);
     }
 
     /** Verifies a signature made by {@link #sign}. */

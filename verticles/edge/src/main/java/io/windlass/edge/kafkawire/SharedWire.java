@@ -4,8 +4,15 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.listener.BodyRoom;
+import io.windlass.edge.listener.ClientPort;
 import io.windlass.edge.listener.OpenConnections;
+import io.windlass.edge.listener.PlainPort;
+import io.windlass.edge.listener.PortVerticle;
 import io.windlass.edge.listener.ReplyRoom;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.partition.RunService;
+import java.time.Duration;
+import java.util.List;
 
 /**
  * State shared by all Kafka protocol servers of a node. Any thread.
@@ -39,5 +46,21 @@ public record SharedWire(
                 .description("Open connections of the port for Kafka's clients")
                 .register(registry);
         return new SharedWire(callers, connections, room, replies, nodes);
+    }
+
+    /** Creates one server of the Kafka protocol; one of {@code features} has the topics. */
+    public PortVerticle<?> server(
+            WireSettings settings, List<Feature<?>> features, RunService service) {
+        WireApis apis = WireApis.of(features, service, nodes);
+        return new PortVerticle<>(
+                new ClientPort<>(
+                        connections,
+                        settings.connections(),
+                        socket -> new WireConnection(socket, this, apis),
+                        WireConnection::open),
+                PlainPort.options(settings.address(), WireSettings.PROTOCOL, settings.tls()),
+                settings.tls(),
+                Duration.ofSeconds(1),
+                WireConnection::leave);
     }
 }

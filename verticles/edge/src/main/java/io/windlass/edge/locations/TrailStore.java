@@ -39,9 +39,6 @@ public final class TrailStore implements Trails {
     /** The name of the subdirectory in the data directory. */
     public static final String DIRECTORY = "trails";
 
-    /** The link number for trails; partitions use the numbers from 1. */
-    public static final int LINK = -1;
-
     private final Clock clock;
     private final TrailPeers peers;
     private final TrailFiles files;

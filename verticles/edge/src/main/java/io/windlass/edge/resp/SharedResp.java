@@ -4,8 +4,15 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.listener.BodyRoom;
+import io.windlass.edge.listener.ClientPort;
 import io.windlass.edge.listener.OpenConnections;
+import io.windlass.edge.listener.PortVerticle;
 import io.windlass.edge.listener.ReplyRoom;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.partition.RunService;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 
 /**
  * State shared by all Redis protocol servers of a node. Any thread.
@@ -38,5 +45,21 @@ public record SharedResp(
                 .description("Open connections of the Redis port")
                 .register(registry);
         return new SharedResp(new RespMeters(registry), callers, connections, room, replies);
+    }
+
+    /** Creates one server of the Redis protocol, for the commands of {@code features}. */
+    public PortVerticle<?> server(
+            RespSettings settings, List<Feature<?>> features, RunService service) {
+        Map<String, RespDesk<?>> desks = RespDesk.of(features, service);
+        return new PortVerticle<>(
+                new ClientPort<>(
+                        connections,
+                        settings.connections(),
+                        socket -> new RespConnection(socket, this, desks),
+                        RespConnection::open),
+                settings.options(),
+                settings.tls(),
+                Duration.ofSeconds(2),
+                RespConnection::leave);
     }
 }

@@ -4,6 +4,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.edge.cluster.PeerLink;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.remote.ClusterPeers;
@@ -28,7 +29,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * </pre>
  */
 public final class ApiForwarder {
-    private static final int LINK = -3;
     private static final int QUESTION = 0;
     private static final int ANSWER = 1;
     private static final int HEAD_BYTES = 1_024;
@@ -44,7 +44,10 @@ public final class ApiForwarder {
 
     public ApiForwarder(Vertx vertx, ClusterPeers nodes) {
         this.nodes = nodes;
-        this.link = nodes.others().isEmpty() ? ReplicaLink.NONE : nodes.links().apply(LINK);
+        this.link =
+                nodes.others().isEmpty()
+                        ? ReplicaLink.NONE
+                        : nodes.links().apply(PeerLink.METRICS_API.number());
         this.workers = new Workers(vertx, "samples-colleagues");
         link.open(this::received);
     }

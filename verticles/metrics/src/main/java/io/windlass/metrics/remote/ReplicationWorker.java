@@ -3,6 +3,7 @@ package io.windlass.metrics.remote;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import io.windlass.edge.cluster.PeerLink;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,7 +48,7 @@ public final class ReplicationWorker {
         if (nodes.others().isEmpty()) {
             return Future.succeededFuture();
         }
-        ReplicaLink link = nodes.links().apply(SampleReplication.LINK);
+        ReplicaLink link = nodes.links().apply(PeerLink.SAMPLES.number());
         return workers.executeBlocking(
                         () -> new SampleReplication(link, nodes.others(), stores, clock))
                 .map(

@@ -32,8 +32,6 @@ import java.util.function.LongSupplier;
  * with it, unless it comes back.
  */
 public final class SampleReplication {
-    /** The link that carries samples, beside those of partitions, whose numbers begin with 1. */
-    public static final int LINK = -2;
 
     private static final int ADDED = 0;
     private static final int WANTED = 1;

@@ -27,8 +27,6 @@ import java.util.function.Function;
  * </pre>
  */
 public final class SignalRoutes {
-    /** The link number for signals; partitions use the numbers from 1. */
-    public static final int LINK = 0;
 
     private static final int TO_VIEW = 0;
     private static final int TO_DESK = 1;

@@ -17,6 +17,7 @@ import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.http.pages.NodeStatus;
 import io.windlass.edge.listener.Address;
 import io.windlass.edge.listener.OpenConnections;
+import io.windlass.edge.listener.PortVerticle;
 import io.windlass.edge.listener.ReplyRoom;
 import io.windlass.edge.node.hosting.Directory;
 import io.windlass.edge.node.hosting.LoopVerticle;
@@ -25,7 +26,6 @@ import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.hosting.Pinning;
 import io.windlass.edge.resp.RespSettings;
-import io.windlass.edge.resp.RespVerticle;
 import io.windlass.edge.resp.SharedResp;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
@@ -58,7 +58,7 @@ final class FaultyNode implements AutoCloseable {
 
     final HttpVerticle http;
     final BinaryVerticle binary;
-    final RespVerticle resp;
+    final PortVerticle<?> resp;
     private final Vertx vertx = Vertx.vertx();
     private final FileDisk disk;
     private final PartitionVerticle partition;
@@ -102,14 +102,14 @@ final class FaultyNode implements AutoCloseable {
                         service,
                         SharedBinary.of(registry, callers, all, shared.bodies(), replies));
         resp =
-                new RespVerticle(
-                        new RespSettings(
-                                new Address("127.0.0.1", 0),
-                                Optional.empty(),
-                                settings.sizes().bounds()),
-                        FEATURES,
-                        service,
-                        SharedResp.of(registry, callers, all, shared.bodies(), replies));
+                SharedResp.of(registry, callers, all, shared.bodies(), replies)
+                        .server(
+                                new RespSettings(
+                                        new Address("127.0.0.1", 0),
+                                        Optional.empty(),
+                                        settings.sizes().bounds()),
+                                FEATURES,
+                                service);
         vertx.deployVerticle(http).await();
         vertx.deployVerticle(binary).await();
         vertx.deployVerticle(resp).await();

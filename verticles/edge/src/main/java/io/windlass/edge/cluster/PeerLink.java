@@ -1,0 +1,22 @@
+package io.windlass.edge.cluster;
+
+/**
+ * The links between nodes that belong to no partition. A partition's link has its number, from 1.
+ */
+public enum PeerLink {
+    SIGNALS(0),
+    LOCATIONS(-1),
+    SAMPLES(-2),
+    METRICS_API(-3);
+
+    private final int number;
+
+    PeerLink(int number) {
+        this.number = number;
+    }
+
+    /** The number of the link on the wire; never changed or reused. */
+    public int number() {
+        return number;
+    }
+}
