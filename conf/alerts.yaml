@@ -7,7 +7,7 @@
 #       static_configs:
 #         - targets: ["ledger-1:8080", "ledger-2:8080", "ledger-3:8080"]
 #
-# severity "page": people cannot pay, or soon cannot. severity "ticket": look at it today.
+# severity "page": payments fail, or soon will. severity "ticket": look at it today.
 groups:
   - name: windlass
     rules:
@@ -16,8 +16,8 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
-          description: "Start the node again; its log says why it ended. Two of three nodes still serve."
+          summary: "{{ $labels.instance }} is down"
+          description: "Restart the node; its log says why it exited. Two of three nodes are still a quorum."
 
       - alert: WindlassTransfersStuck
         expr: >-
@@ -43,7 +43,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "No node leads partition {{ $labels.partition }}"
-          description: "Its writes fail until most of the nodes run and reach each other."
+          description: "Its writes fail until a quorum of nodes is connected."
 
       - alert: WindlassPartitionStopped
         expr: windlass_partition_running == 0
@@ -51,13 +51,13 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} has stopped"
-          description: "It is started again and again from its log. GET /health/ready and the log say why."
+          description: "It is in a restart loop. GET /health/ready and the log say why."
 
       - alert: WindlassBug
         expr: increase(windlass_partition_errors_total[1h]) > 0 or increase(windlass_partition_failures_total[1h]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} met a bug"
+          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} had an internal error"
           description: "Other requests are served. Please report the stack trace in the log of the node."
 
       - alert: WindlassOverloaded
@@ -65,21 +65,21 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} refuses requests because it is full"
+          summary: "{{ $labels.instance }} is overloaded and rejects requests"
           description: "Clients send more than the node can serve. Find out which, or raise inbox.commands."
 
       - alert: WindlassLeaderChangesOften
         expr: changes(windlass_term[15m]) > 5
         labels: {severity: ticket}
         annotations:
-          summary: "Partition {{ $labels.partition }} changes its leader again and again"
+          summary: "Partition {{ $labels.partition }} has frequent leader elections"
           description: "Look at the disks, the clocks and the network between the nodes."
 
       - alert: WindlassQuarantined
         expr: windlass_quarantined == 1
         labels: {severity: page}
         annotations:
-          summary: "The rows of partition {{ $labels.partition }} on {{ $labels.instance }} differ from the others'"
+          summary: "The replica of partition {{ $labels.partition }} on {{ $labels.instance }} has diverged"
           description: "Keep a copy of the data directory for a report, then start the node with an empty one."
 
       - alert: WindlassLogDamaged
@@ -88,13 +88,13 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "The log of partition {{ $labels.partition }} on {{ $labels.instance }} is damaged"
-          description: "No other node could repair it. scripts/replay --verify names the file: put it back from a backup."
+          description: "No other node could repair it. scripts/replay --verify names the file: restore it from a backup."
 
       - alert: WindlassSamplesDamaged
         expr: windlass_samples_damaged_blocks > 0
         labels: {severity: ticket}
         annotations:
-          summary: "A file of samples on {{ $labels.instance }} is damaged"
+          summary: "A block of samples on {{ $labels.instance }} is damaged"
           description: "The other samples are served. The log names the file: check the disk, then delete the files *.damaged."
 
       - alert: WindlassReplicaBehind
@@ -103,7 +103,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} is {{ $value | humanizeDuration }} behind"
-          description: "While it is, the failure of another node may stop the partition."
+          description: "While the replica lags, the failure of another node may stop the partition."
 
       - alert: WindlassPeerMissing
         expr: windlass_peer_connected == 0
@@ -126,7 +126,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} refuses writes: its disk is full"
-          description: "Make room on the disk of the data directory; writes go on by themselves."
+          description: "Free space on the disk of the data directory; writes resume automatically."
 
       - alert: WindlassDiskFullSoon
         expr: >
@@ -145,14 +145,14 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "The tables of partition {{ $labels.partition }} on {{ $labels.instance }} fill {{ $value | humanize1024 }}B"
-          description: "At three quarters of the limit nothing new is opened. Raise memory.tables and the heap."
+          description: "At three quarters of the limit nothing new can be created. Raise memory.tables and the heap."
 
       - alert: WindlassHeapNearlyFull
         expr: jvm_gc_overhead{job="windlass"} > 0.2
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time on collecting garbage"
+          summary: "{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time in garbage collection"
           description: "Give the JVM a larger heap (-Xmx)."
 
       - alert: WindlassSyncSlow
@@ -162,14 +162,14 @@ groups:
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "One sync in a hundred takes {{ $value | humanizeDuration }} on {{ $labels.instance }}"
+          summary: "The p99 latency of fsync is {{ $value | humanizeDuration }} on {{ $labels.instance }}"
           description: "Every write waits for the disk. Look for other programs that use it, or a failing disk."
 
       - alert: WindlassSnapshotsFail
         expr: increase(windlass_snapshot_failures_total[1h]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} cannot make snapshots"
+          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} cannot write snapshots"
           description: "Nothing is lost, but a start takes longer and longer. The log of the node says why."
 
       - alert: WindlassCertificateEndsSoon
@@ -177,5 +177,5 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "The certificate {{ $labels.file }} on {{ $labels.instance }} ends within two weeks or cannot be read"
-          description: "Write a new one over it; the node takes it within seconds."
+          summary: "The certificate {{ $labels.file }} on {{ $labels.instance }} expires within two weeks or cannot be read"
+          description: "Replace the file; the node reloads it within seconds."

@@ -1,123 +1,123 @@
-# Settings of one node. Each can be overridden by the environment (WINDLASS_HTTP_PORT) and by
-# arguments (--set http.port=8081). What stands here are the defaults.
+# The settings of one node, with their defaults. Environment variables (WINDLASS_HTTP_PORT) and
+# arguments (--set http.port=8081) override them.
 
 http:
-  host: 127.0.0.1   # without keys a node listens on a loopback address only
+  host: 127.0.0.1   # without API keys a node listens on loopback only
   port: 8080
-  loops: 0          # event loops for HTTP alone; 0: as many as there are processors to spare, and
-                    # where there is none HTTP is served by the partitions' own loops
-  keys: []          # who may call, lines that scripts/run --new-key prints; none: everybody
-  rate: 0           # requests a second for each key; 0: no limit. An item of a batch and a line of
-                    # a stream are worth one: they are served, and the next request waits (429)
-  burst: 0          # of them at once after a rest; 0: as many as in a second
+  loops: 0          # dedicated event loops for HTTP; 0: one for each spare processor, or else HTTP
+                    # shares the loops of the partitions
+  keys: []          # API keys, as scripts/run --new-key prints them; empty: no authentication
+  rate: 0           # rate limit for each key, in requests a second; 0: none. Each item of a batch and
+                    # each line of a stream counts: they are served, and the next request gets 429
+  burst: 0          # the size of the token bucket; 0: the requests of one second
   tls:
-    certificate: "" # PEM files; a change is taken without a restart
+    certificate: "" # PEM files, reloaded without a restart
     key: ""
-  connections: 10000   # open at once, less if ulimit -n is low; one more is closed
+  connections: 10000   # maximum open connections, fewer if ulimit -n is low; further ones are closed
   address:
-    connections: 5000  # of them from one client address; half of all, so that nobody takes all
+    connections: 5000  # maximum from one client address
   idle:
-    seconds: 75     # without traffic, and from an answer to the next header fields. Longer than a
-                    # load balancer keeps a connection to the node (often 60 s; Google Cloud 600 s,
-                    # where 620 is right): otherwise it sends requests into closing connections
+    seconds: 75     # idle and keep-alive timeout. Keep it above that of your load balancer (often
+                    # 60 s; 600 s on Google Cloud, so set 620), or it sends requests into closing
+                    # connections
   header:
-    seconds: 5      # from the opening of a connection to the first header fields
+    seconds: 5      # timeout for the first request headers of a connection
     bytes: 16384
   line:
     bytes: 8192
   body:
-    seconds: 20     # and a second more for each KiB that has come
+    seconds: 20     # timeout for a request body, plus a second for each KiB received
     bytes: 65536
   bodies:
-    bytes: 268435456 # of all bodies being read that come in several pieces; beyond: 503
-  stream:           # each WebSocket at /v1/stream
-    bytes: 69632    # a message
-    requests: 256   # in flight
-    queue: 262144   # bytes that the client has not taken, for so many seconds
+    bytes: 268435456 # memory for all incomplete request bodies; above it the answer is 503
+  stream:           # limits of each WebSocket at /v1/stream
+    bytes: 69632    # maximum message size
+    requests: 256   # maximum requests in flight
+    queue: 262144   # a client is disconnected if this many bytes stay unread for this many seconds
     seconds: 10
 
 binary:
-  port: 7070        # the binary protocol, on the host and with the TLS of http; 0: any free port
-  credit: 32768     # most transfers and calls in flight on a connection; many connections get less
+  port: 7070        # the binary protocol, with the host and TLS of http; 0: any free port
+  credit: 32768     # maximum transfers and calls in flight on a connection; fewer with many connections
 
 resp:
-  port: 0           # the Redis protocol, usually 6379, on the host and with the TLS of http; 0: none
+  port: 0           # the Redis protocol, usually 6379, with the host and TLS of http; 0: disabled
 
 queue:
-  port: 0           # the Kafka protocol, usually 9092, on the host and with the TLS of http; 0: none
-  advertised: ""    # host:port at which clients reach a single node in a container or behind NAT
-  backend: embedded # kafka: the HTTP paths serve the topics of kafka.servers
+  port: 0           # the Kafka protocol, usually 9092, with the host and TLS of http; 0: disabled
+  advertised: ""    # the advertised listener, host:port, of a single node in a container or behind NAT
+  backend: embedded # kafka: the HTTP API serves the topics of kafka.servers
 
-kafka:              # is told of scores, each at least once
-  servers: ""       # brokers to begin with, host:port separated by commas; empty: none
+kafka:              # an external Kafka, which gets every score at least once
+  servers: ""       # bootstrap servers, host:port separated by commas; empty: disabled
   topic: windlass-events
 
 wallet:
-  topic: ""         # of Kafka, is told what happens to each account; empty: none
+  topic: ""         # the Kafka topic for the events of accounts; empty: disabled
 
-friends:            # who see on a map where the others are
-  backend: embedded # redis: the Redis of redis.server has where they are as well, for 10 minutes
+friends:            # nearby friends
+  backend: embedded # redis: redis.server also caches each location, with a TTL of 10 minutes
   inactive:
-    seconds: 600    # without a new location, and a friend disappears
+    seconds: 600    # a friend disappears after this time without a location update
   push:
-    millis: 0       # rest between two pushes to a client, which then has the newest state; 0: at once
+    millis: 0       # minimum interval between pushes to a client, which coalesces updates; 0: none
   history:
-    days: 30        # that locations are kept in data.dir/trails; 0: not at all
+    days: 30        # retention of the location history in data.dir/trails; 0: disabled
 
-redis:              # mirrors leaderboards in sorted sets, one for each season: leaderboard:chess:1
-  server: ""        # like redis://127.0.0.1:6379; empty: none
+redis:              # mirrors leaderboards to sorted sets, one for each season: leaderboard:chess:1
+  server: ""        # such as redis://127.0.0.1:6379; empty: disabled
   prefix: "leaderboard:"
 
 node:
-  id: 1             # the name of this node among its peers
+  id: 1             # the name of this node in peers.nodes
 
-peers:              # the nodes that keep the same data together; conf/cluster.yaml has three
-  nodes: []         # all of them, this one among them: name=host:port; none: this node is alone
-  name: windlass    # of the cluster, so that a node of another one is turned away
-  tls:              # with these, only nodes with a certificate of the authority are let in
+peers:              # the Raft cluster; conf/cluster.yaml is an example with three nodes
+  nodes: []         # all nodes, this one included, as name=host:port; empty: standalone
+  name: windlass    # the cluster name; a node with another name is rejected
+  tls:              # mutual TLS: only nodes with a certificate of this authority may connect
     certificate: "" # PEM files
     key: ""
     authority: ""
 
-directory:          # Hazelcast tells who leads where this node's own replica does not know
-  port: 0           # of its member; 0: no directory. Those of the others lie as far from their ports
-                    # in peers.nodes as here. Without keys and TLS: for the network of the nodes alone
+directory:          # a Hazelcast map of leaders, for when the local replica does not know the leader
+  port: 0           # the Hazelcast port; 0: disabled. Its offset from the port in peers.nodes must be
+                    # the same on all nodes. It has no authentication or TLS: use a private network
 
 data:
-  dir: ./data       # everything a node keeps; the directory belongs to one process at a time
+  dir: ./data       # the data directory, which one process locks
 
 groups:
   money:
-    partitions: 1   # of wallet, payments and hotels; fixed at the first start
+    partitions: 1   # for wallet, payments and hotels; fixed at the first start
   live:
-    partitions: 1   # of leaderboards, each in one of them; fixed when the first one is opened
-    days: auto      # for which events are kept in the log; 0: for ever. auto: 30, but for ever in a
-                    # data directory that an earlier version began
+    partitions: 1   # for leaderboards, each in one partition; fixed when the first one is created
+    days: auto      # retention of the log; 0: unlimited. auto: 30, but unlimited in a data directory
+                    # that an earlier version created
   queue:
-    partitions: 1   # logs of the message queue, each topic in one of them; fixed at its first use
+    partitions: 1   # logs of the message queue, each topic in one log; fixed at first use
 
 inbox:
-  commands: 32768   # that wait for their answers, for each partition; beyond that 503 and Retry-After
+  commands: 32768   # maximum commands in flight in each partition; above it 503 with Retry-After
 
 log:
   segment:
-    bytes: 268435456   # a log file, prepared ahead in full; at least 1 MiB
+    bytes: 268435456   # the size of a log segment, which is preallocated; at least 1 MiB
   archive:
-    days: auto         # after which full log files of money are compressed into data.dir/archive; 0: at
-                       # once; never. auto: 7, but never in a data directory that an earlier version began
+    days: auto         # the age at which segments of money are compressed into data.dir/archive; 0: at
+                       # once; or never. auto: 7, but never in a data directory of an earlier version
   scrub:
-    hours: 24          # between two checks of all full log files, the first after a start; 0: none
+    hours: 24          # the interval of checksum scrubs, the first after a start; 0: disabled
 
 snapshot:
-  bytes: 268435456   # a state snapshot is made after so many bytes of events
-  events: 2000000    # or after so many events, or a 200th as many frames (at least 10,000). A larger
-                     # state waits for events of half its size, from 64 MiB on of twice its size
+  bytes: 268435456   # a snapshot is written after this many bytes of events,
+  events: 2000000    # or after this many events, or a 200th as many frames (at least 10,000). A larger
+                     # state waits for events of half its size, and from 64 MiB of twice its size
 
-ids:                 # of transactions: kept for ever and looked up exactly
-  hot: 4000000       # so many of a partition's newest stay in memory, about 80 bytes each; fewer when
-                     # tables take half of their memory
-  sealed: 1000000    # all are put into files of so many; of fewer when memory is short
+ids:                 # idempotency keys (transaction ids), which never expire
+  hot: 4000000       # the newest of each partition stay in memory, about 80 bytes each; fewer once the
+                     # tables use half of their memory
+  sealed: 1000000    # ids in each file on disk; fewer when memory is short
 
 memory:
-  tables: 0          # bytes for accounts and ids; 0: half of the largest heap. When accounts take three
-                     # quarters none is opened any more; ids make room for new ones
+  tables: 0          # memory limit for accounts and ids, in bytes; 0: half of the maximum heap. At three
+                     # quarters no account can be opened; old ids move to disk

@@ -108,7 +108,8 @@ final class NodeInfo implements NodeStatus {
             return Optional.of(new Unavailable(Reason.STARTING, data.waitsFor()));
         }
         if (!partitions.isComplete()) {
-            return Optional.of(new Unavailable(Reason.STARTING, "other groups than money start"));
+            return Optional.of(
+                    new Unavailable(Reason.STARTING, "groups other than money are starting"));
         }
         List<ReplicaStatus> all = partitions.standings();
         return Stream.concat(all.stream().filter(ReplicaStatus::hasFailed), all.stream())

@@ -31,14 +31,14 @@ final class NodeMeters {
     static void register(PrometheusMeterRegistry registry, NodeConfig config, NodeInfo info) {
         ProcessMeters.registerBuild(registry, info.version());
         Gauge.builder("windlass_ready", () -> info.trouble().isEmpty() ? 1 : 0)
-                .description("1 while the node serves requests, as /health/ready tells")
+                .description("1 while the node is ready, as /health/ready reports")
                 .register(registry);
         certificates(config).forEach(file -> CertificateMeters.register(registry, file));
     }
 
     static void countRefusals(MeterRegistry registry, NodeService service) {
         FunctionCounter.builder("windlass_overloaded", service, NodeService::timesFull)
-                .description("How often requests were refused because the node was full")
+                .description("Requests rejected because the node was overloaded")
                 .register(registry);
     }
 

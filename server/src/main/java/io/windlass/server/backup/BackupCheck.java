@@ -77,7 +77,7 @@ record BackupCheck(Path directory, ProgressBar bar) {
                             + expected.sum().bytes());
         }
         if (!sum.equals(expected.sum())) {
-            throw notWhole(expected.path() + " has another content, its checksums differ");
+            throw notWhole(expected.path() + " has a checksum mismatch");
         }
     }
 
@@ -93,6 +93,7 @@ record BackupCheck(Path directory, ProgressBar bar) {
     }
 
     private BackupRefusal notWhole(String why) {
-        return new BackupRefusal(BackupRefusal.Code.DAMAGED, directory + " is not whole: " + why);
+        return new BackupRefusal(
+                BackupRefusal.Code.DAMAGED, directory + " is incomplete or corrupt: " + why);
     }
 }

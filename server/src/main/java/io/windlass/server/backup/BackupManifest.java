@@ -64,7 +64,7 @@ record BackupManifest(String moment, String positions, List<Written> files) {
         }
         int end = text.lastIndexOf(END);
         if (end < 0 || !text.substring(end).strip().equals(END + crc(text.substring(0, end)))) {
-            throw damaged("it was cut or changed");
+            throw damaged("it was truncated or modified");
         }
         List<String> lines = text.substring(0, end).lines().toList();
         List<Written> files = new ArrayList<>();

@@ -139,7 +139,7 @@ final class DemoRun {
         if (namedLines <= NAMED_LINES) {
             err.println((terminal ? "\r\u001B[K" : "") + trouble);
         } else if (namedLines == NAMED_LINES + 1) {
-            err.println("further ones are only counted");
+            err.println("further errors are only counted");
         }
     }
 

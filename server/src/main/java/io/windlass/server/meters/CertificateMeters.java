@@ -21,8 +21,8 @@ public final class CertificateMeters {
         Path path = Path.of(file);
         Gauge.builder("windlass_certificate_end_timestamp_seconds", () -> endSeconds(path))
                 .description(
-                        "When the first certificate of a file ends, in seconds since 1970;"
-                                + " 0 if the file cannot be read")
+                        "Expiry of the first certificate in a file, in seconds"
+                                + " since 1970; 0 if the file cannot be read")
                 .tag("file", file)
                 .register(registry);
     }

@@ -143,7 +143,7 @@ public final class NodePartitions {
     private void tryLater(PartitionGroup group, Throwable problem) {
         Duration pause = foundings.failed(System.nanoTime());
         LOG.error(
-                "the group {} could not be founded, which is tried again in {} s: {}",
+                "the partition group {} could not be created, retrying in {} s: {}",
                 group.name(),
                 pause.toSeconds(),
                 problem.toString());

@@ -42,6 +42,6 @@ final class LeaderNews {
         return Optional.of(
                 "partition "
                         + partition
-                        + " has no leader: its writes wait until most nodes run and are connected");
+                        + " has no leader: its writes wait until a quorum of nodes is connected");
     }
 }

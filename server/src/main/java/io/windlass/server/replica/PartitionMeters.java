@@ -57,12 +57,12 @@ public final class PartitionMeters {
         }
         this.commits =
                 AnswerTimes.timer("windlass_frame_commit")
-                        .description("From the decision of a frame to its commit")
+                        .description("Commit latency, from the decision of a frame to its commit")
                         .tag("partition", number)
                         .register(registry);
         this.syncs =
                 Timer.builder("windlass_log_sync")
-                        .description("Writing and syncing what the log had gathered")
+                        .description("Duration of a write and fsync of the log")
                         .tag("partition", number)
                         .publishPercentileHistogram()
                         .minimumExpectedValue(SYNC_MIN)
@@ -70,22 +70,24 @@ public final class PartitionMeters {
                         .register(registry);
         this.snapshots =
                 Timer.builder("windlass_snapshot")
-                        .description("Making a snapshot of the partition's tables")
+                        .description("Duration of a snapshot of the partition's tables")
                         .tag("partition", number)
                         .register(registry);
         this.failedSnapshots =
-                counter("windlass_snapshot_failures", "Snapshots that could not be made or read");
+                counter(
+                        "windlass_snapshot_failures",
+                        "Snapshots that could not be written or loaded");
         this.bytes = counter("windlass_log_bytes", "Bytes of frames made durable");
         this.freedBytes =
                 counter("windlass_log_freed_bytes", "Bytes of old segments that were removed");
         this.errors =
                 counter(
                         "windlass_partition_errors",
-                        "Requests that a bug kept a partition from serving");
+                        "Requests that failed with an internal error in a partition");
         this.failures =
                 counter(
                         "windlass_partition_failures",
-                        "Failures after which the partition was started again");
+                        "Failures after which the partition was restarted");
     }
 
     private Counter counter(String name, String description) {
@@ -98,17 +100,17 @@ public final class PartitionMeters {
     /** Registers gauges for table memory and its limit, writability, and the start of the log. */
     public void watchSpace(long tableLimitBytes) {
         gauge("windlass_log_first_position", () -> firstSequence)
-                .description("Sequence of the oldest event in the log, as far as older ones went")
+                .description("Sequence of the oldest event that retention has kept in the log")
                 .register(registry);
         gauge("windlass_log_damaged_segments", () -> damagedSegments)
                 .description("Sealed segments with damage that could not be repaired")
                 .register(registry);
         gauge("windlass_table_bytes", () -> tableBytes)
-                .description("Memory that the tables take")
+                .description("Memory used by the tables")
                 .register(registry);
         gauge("windlass_table_limit_bytes", () -> tableLimitBytes)
                 .description(
-                        "Memory that the tables may take; at three quarters nothing new is opened")
+                        "Memory limit of the tables; at three quarters nothing new can be created")
                 .register(registry);
         gauge("windlass_writable", () -> isWritable ? 1 : 0)
                 .description("0 while the partition refuses writes because the disk is full")
@@ -118,7 +120,9 @@ public final class PartitionMeters {
     /** Registers the replica lag gauge. */
     void watchLag(ReplicaLag lag) {
         gauge("windlass_replica_lag_seconds", lag::seconds)
-                .description("Time until the replica has all that had committed on any node")
+                .description(
+                        "Replication lag: the time that the replica needs to catch"
+                                + " up with the leader")
                 .register(registry);
     }
 
@@ -174,13 +178,13 @@ public final class PartitionMeters {
                 .description("Sequence of the newest committed event")
                 .register(registry);
         gauge("windlass_term", standing, ReplicaStatus::term)
-                .description("Newest term of the replication group")
+                .description("Current Raft term")
                 .register(registry);
         gauge("windlass_leading", standing, now -> now.isLeading() ? 1 : 0)
-                .description("1 where the partition's leader is")
+                .description("1 on the partition's leader")
                 .register(registry);
         gauge("windlass_quarantined", standing, now -> now.isQuarantined() ? 1 : 0)
-                .description("1 for a replica whose rows differ from those of most others")
+                .description("1 for a replica whose state has diverged from the majority")
                 .register(registry);
         gauge("windlass_partition_running", standing, now -> now.hasFailed() ? 0 : 1)
                 .description("0 for a replica that has failed and has not recovered yet")

@@ -128,7 +128,7 @@ public final class PartitionWatch implements PartitionObserver {
     public void snapshotFailed(long sequence, Exception why) {
         meters.snapshotFailed();
         LOG.warn(
-                "partition {} goes on without its snapshot at {}:{}, the log has everything: {}",
+                "partition {} continues without its snapshot at {}:{}, no" + " data is lost: {}",
                 partition,
                 partition,
                 sequence,
@@ -140,7 +140,7 @@ public final class PartitionWatch implements PartitionObserver {
         meters.logEnded(sequence, bytes);
         if (bytes > 0) {
             LOG.info(
-                    "partition {} has let go of events before {}:{}, {} bytes",
+                    "partition {} deleted the events before {}:{} by retention, {} bytes",
                     partition,
                     partition,
                     sequence,
@@ -185,7 +185,7 @@ public final class PartitionWatch implements PartitionObserver {
     @Override
     public void finalFileFailed(Exception why) {
         LOG.warn(
-                "partition {} could not write a file and tries again soon: {}",
+                "partition {} could not write a file and will retry: {}",
                 partition,
                 why.toString());
     }
@@ -194,10 +194,11 @@ public final class PartitionWatch implements PartitionObserver {
     public void room(boolean enough) {
         meters.room(enough);
         if (enough) {
-            LOG.info("partition {} has space on disk again and takes writes", partition);
+            LOG.info("partition {} has disk space again and accepts writes", partition);
         } else {
             LOG.error(
-                    "partition {} has no space on disk: it refuses writes, reads go on", partition);
+                    "partition {} is out of disk space: it rejects writes and serves reads",
+                    partition);
         }
     }
 
@@ -234,7 +235,7 @@ public final class PartitionWatch implements PartitionObserver {
                     partition,
                     tableBytes);
         } else {
-            LOG.info("partition {} has memory for everything again", partition);
+            LOG.info("partition {} is below its memory limit again", partition);
         }
     }
 
@@ -277,7 +278,7 @@ public final class PartitionWatch implements PartitionObserver {
         boolean isBack = standing.hasFailed();
         standing = standing.leading(node);
         leaders.leads(node);
-        LOG.info("partition {} is led here in term {}", partition, standing.term());
+        LOG.info("partition {} elected this node leader in term {}", partition, standing.term());
         known(isBack);
     }
 
@@ -355,7 +356,7 @@ public final class PartitionWatch implements PartitionObserver {
         }
         if (cause instanceof FilesReplacedException) {
             standing = standing.stopped(cause.getMessage());
-            LOG.info("partition {} starts again: {}", partition, cause.getMessage());
+            LOG.info("partition {} is restarting: {}", partition, cause.getMessage());
             onStopped.accept(Restarts.PAUSE);
             return;
         }
@@ -376,13 +377,13 @@ public final class PartitionWatch implements PartitionObserver {
     private void tell(PartitionFailure failure, Duration pause) {
         if (lastFailure.filter(failure::isLike).isPresent()) {
             LOG.error(
-                    "partition {} stopped again for the same reason, it starts again in {} s: {}",
+                    "partition {} stopped again for the same reason, restarting in {} s: {}",
                     partition,
                     pause.toSeconds(),
                     failure.words());
         } else {
             LOG.error(
-                    "partition {} stopped, it starts again from its log in {} s: {}",
+                    "partition {} stopped, restarting from its log in {} s: {}",
                     partition,
                     pause.toSeconds(),
                     failure.words(),

@@ -122,14 +122,11 @@ public record ReplicaStatus(
     /** The reason why no leader is known. */
     public String trouble() {
         if (hasFailed()) {
-            return "partition "
-                    + partition
-                    + " stopped here and is being started again: "
-                    + failure.get();
+            return "partition " + partition + " stopped here and is restarting: " + failure.get();
         }
         return isQuarantined()
                 ? "partition " + partition + " is quarantined here"
-                : "nobody leads partition " + partition;
+                : "no leader is elected for partition " + partition;
     }
 
     /** The body of {@code GET /v1/audit/digest}. */

@@ -138,7 +138,11 @@ public final class Metrics {
                                     return null;
                                 }));
         return onward.start()
-                .onFailure(problem -> LOG.error("other nodes get no samples: {}", "" + problem))
+                .onFailure(
+                        problem ->
+                                LOG.error(
+                                        "samples are not replicated to other nodes: {}",
+                                        "" + problem))
                 .onComplete(done -> readers.forEach(TopicReader::run))
                 .onComplete(
                         done ->

@@ -23,8 +23,8 @@ final class SampleMeters {
     void register(RemoteWrite write, Optional<SampleForwarding> forwarding) {
         gauge("series", "Series of all tenants", one -> one.cardinality().series());
         gauge("head", "Samples in memory", SampleStore::samplesInMemory);
-        gauge("bytes", "Bytes of the files of samples", SampleStore::bytes);
-        gauge("damaged.blocks", "Files of samples that are damaged", SampleStore::damagedBlocks);
+        gauge("bytes", "Size of the sample files in bytes", SampleStore::bytes);
+        gauge("damaged.blocks", "Corrupt blocks of samples", SampleStore::damagedBlocks);
         FunctionCounter.builder("windlass.samples.written", write, RemoteWrite::stored)
                 .description("Samples stored from remote_write and topics")
                 .register(registry);
@@ -36,10 +36,10 @@ final class SampleMeters {
 
     private void register(SampleForwarding forwarding) {
         FunctionCounter.builder("windlass.samples.forwarded", forwarding, SampleForwarding::sent)
-                .description("Samples that the store of metrics.forward.url has taken")
+                .description("Samples sent to metrics.forward.url by remote write")
                 .register(registry);
         FunctionCounter.builder("windlass.samples.unforwarded", forwarding, SampleForwarding::left)
-                .description("Samples that metrics.forward.url refused, or that waited too long")
+                .description("Samples for metrics.forward.url that were rejected or dropped")
                 .register(registry);
     }
 

@@ -57,7 +57,7 @@ public final class BusinessImport {
         if (refused <= TROUBLES_MAX) {
             System.err.println(where + ": " + trouble);
         } else if (refused == TROUBLES_MAX + 1) {
-            System.err.println("further troubles are only counted");
+            System.err.println("further errors are only counted");
         }
     }
 }

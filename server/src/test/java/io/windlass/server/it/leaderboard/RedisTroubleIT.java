@@ -84,7 +84,7 @@ class RedisTroubleIT {
         report("taken", 1);
         report("free", 2);
         await("ZSCORE leaderboard:free:1 ann", "$1 2");
-        node.awaitError("The key leaderboard:taken:1 of Redis is no sorted set");
+        node.awaitError("The Redis key leaderboard:taken:1 is not a sorted set");
         // when the key is free, the next score brings the earlier ones as well
         redis.send("DEL leaderboard:taken:1");
         node.client()

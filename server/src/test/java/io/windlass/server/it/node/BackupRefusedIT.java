@@ -57,7 +57,7 @@ class BackupRefusedIT {
         byte[] content = Files.readAllBytes(segment);
         content[content.length / 2] ^= 1;
         Files.write(segment, content);
-        BackupProcess.verify(backup).refused(3, "checksums differ");
+        BackupProcess.verify(backup).refused(3, "checksum mismatch");
         Files.write(segment, new byte[3]);
         BackupProcess.verify(backup).refused(3, "has 3 bytes, not " + content.length);
         Files.delete(segment);

@@ -124,7 +124,7 @@ class KafkaIT {
     void aNodeStartsWhenTheNameOfKafkaDoesNotResolve() throws Exception {
         Launch launch = Launch.on(directory).with("kafka.servers=no-such-host.invalid:9092");
         try (RunningServer node = launch.startReady()) {
-            node.awaitError("Kafka is away");
+            node.awaitError("Kafka is unreachable");
             node.client().post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
             play(node.client(), 1, 20, new TreeMap<>());
             assertEquals(1, node.stderr().lines().filter(line -> line.contains("Kafka")).count());

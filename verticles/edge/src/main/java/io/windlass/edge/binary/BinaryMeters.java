@@ -31,13 +31,13 @@ public final class BinaryMeters {
             LongAdder count = new LongAdder();
             frames.put(type, count);
             FunctionCounter.builder("windlass.binary.frames", count, LongAdder::sum)
-                    .description("Frames that clients have sent")
+                    .description("Frames received from clients")
                     .tag("type", type.name())
                     .register(registry);
             times.put(
                     type,
                     AnswerTimes.timer("windlass.binary.latency")
-                            .description("From the last byte of a frame to its answer's writing")
+                            .description("Latency from the last byte of a frame to its response")
                             .tag("type", type.name())
                             .register(registry));
         }
@@ -50,7 +50,7 @@ public final class BinaryMeters {
                     .register(registry);
         }
         FunctionCounter.builder("windlass.binary.items", items, LongAdder::sum)
-                .description("Items of frames that clients have sent")
+                .description("Items in the frames received from clients")
                 .register(registry);
     }
 

@@ -58,7 +58,7 @@ final class ClockSkewLog {
             if (turns == STEADY_TURNS) {
                 LOG.warn("{}", complaint(node, offsets.ahead(node)));
             } else if (turns == 0 && before >= STEADY_TURNS) {
-                LOG.info("the clock of node {} is right again", node);
+                LOG.info("the clock of node {} is in sync again", node);
             }
         }
     }

@@ -61,7 +61,7 @@ final class Incoming implements PeerSocket.End {
         if (line.turn() > PeerVerticle.SILENT_TURNS_MAX) {
             line.close(Reasons.SILENT);
         } else if (from.isEmpty() && turns > PeerVerticle.SILENT_TURNS_MAX) {
-            line.close("it does not send a greeting");
+            line.close("it sends no handshake");
         }
     }
 
@@ -94,7 +94,7 @@ final class Incoming implements PeerSocket.End {
         Optional<PeerHello> hello =
                 kind == FrameKind.HELLO ? PeerHello.read(payload) : Optional.empty();
         if (hello.isEmpty()) {
-            line.close("it does not send a greeting");
+            line.close("it sends no handshake");
             return;
         }
         Optional<String> refusal = owner.refusal(hello.get());
@@ -112,7 +112,7 @@ final class Incoming implements PeerSocket.End {
         byte[] time = new Sink(Long.BYTES).u64(ClockSkewLog.nowNanos()).toBytes();
         line.sendFirst(Frame.of(FrameKind.PONG, number, time));
         if (!peer.hasData(new String(data, StandardCharsets.UTF_8))) {
-            line.close("it has got data of another cluster");
+            line.close("it has data of another cluster");
         }
     }
 
@@ -137,7 +137,7 @@ final class Incoming implements PeerSocket.End {
         } else {
             // Close, so that the caller does not wait for the dropped answer.
             peer.meters().dropped();
-            line.execute(() -> line.close("it does not read its answers"));
+            line.execute(() -> line.close("it does not read its responses"));
         }
     }
 }

@@ -107,7 +107,7 @@ final class Outgoing implements PeerSocket.End {
     }
 
     void close() {
-        line.close("this node ends");
+        line.close("this node is stopping");
     }
 
     @Override
@@ -121,7 +121,7 @@ final class Outgoing implements PeerSocket.End {
         } else if (kind == FrameKind.REFUSED) {
             line.close("it refuses this node: " + new String(payload, StandardCharsets.UTF_8));
         } else {
-            line.close("it does not answer the greeting");
+            line.close("it does not answer the handshake");
         }
     }
 

@@ -40,7 +40,7 @@ final class PeerMeters {
                 "Frames dropped because the queue was full");
         roundTrip =
                 AnswerTimes.timer("windlass.peer.roundtrip")
-                        .description("From a ping to its answer")
+                        .description("Round-trip time of a ping")
                         .tag("node", node)
                         .register(registry);
     }

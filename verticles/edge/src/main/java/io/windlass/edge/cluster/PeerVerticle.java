@@ -58,7 +58,7 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
         peers.values().forEach(Peer::stop);
         List<Incoming> open = List.copyOf(connections);
         connections.clear();
-        open.forEach(connection -> connection.close("this node ends"));
+        open.forEach(connection -> connection.close("this node is stopping"));
         return client.close();
     }
 
@@ -94,7 +94,7 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
                 && loggedRefusals.size() < LOGGED_REFUSALS_MAX
                 && loggedRefusals.add(why)) {
             // Logged once, because a misconfigured node retries several times a second.
-            LOG.warn("refused a connection to the port for nodes: {}", why);
+            LOG.warn("rejected a connection to the peer port: {}", why);
         }
     }
 

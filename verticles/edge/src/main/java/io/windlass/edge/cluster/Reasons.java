@@ -7,9 +7,9 @@ import javax.net.ssl.SSLException;
 /** Describes peer connection failures for the log. In these texts, "it" is the peer. */
 final class Reasons {
     static final String CLOSED = "it closed the connection";
-    static final String SILENT = "it is silent";
+    static final String SILENT = "it timed out";
 
-    private static final String UNREACHABLE = "it cannot be reached: ";
+    private static final String UNREACHABLE = "it is unreachable: ";
 
     /** The prefix that the native transport adds to the operating system's error message. */
     private static final String SYSTEM_CALL = ".*error\\(-?\\d+\\): ";

@@ -98,7 +98,7 @@ public final class JsonReader {
             JsonValues values = new JsonValues(parser, scan.hasBackslash());
             T value = shape.read(values);
             if (parser.nextToken() != null) {
-                return bad("something follows the JSON object");
+                return bad("trailing data follows the JSON object");
             }
             Optional<String> trouble = values.takeTrouble();
             return trouble.isPresent() ? bad(trouble.get()) : Read.good(value);

@@ -149,7 +149,7 @@ public final class JsonValues {
         Map<String, Object> members = new LinkedHashMap<>();
         for (Optional<String> name = nextName(); name.isPresent(); name = nextName()) {
             if (members.put(name.get(), value()) != null) {
-                trouble("the member " + name.get() + " is there twice");
+                trouble("the member " + name.get() + " is duplicated");
             }
         }
         return members;
@@ -194,7 +194,7 @@ public final class JsonValues {
     /** Checks for unpaired surrogates, which UTF-8 cannot encode but a JSON escape can. */
     private String check(String text) {
         if (isEscaped && !FieldTypes.isUnicode(text)) {
-            trouble("half of a surrogate pair");
+            trouble("an unpaired surrogate");
         }
         return text;
     }

@@ -43,7 +43,7 @@ public record SharedWire(
             WireNodes nodes) {
         OpenConnections connections = all.part();
         Gauge.builder("windlass.queue.connections", connections, OpenConnections::count)
-                .description("Open connections of the port for Kafka's clients")
+                .description("Open connections of the Kafka port")
                 .register(registry);
         return new SharedWire(callers, connections, room, replies, nodes);
     }

@@ -66,7 +66,7 @@ final class WireApis {
      */
     WireCall read(WireSession session, ByteBuffer frame, Consumer<Optional<ByteBuffer>> onAnswer) {
         if (frame.remaining() < 2 * Short.BYTES) {
-            throw new InvalidRequestException("a request without a head");
+            throw new InvalidRequestException("a request without a header");
         }
         short number = frame.getShort(0);
         short version = frame.getShort(VERSION_AT);

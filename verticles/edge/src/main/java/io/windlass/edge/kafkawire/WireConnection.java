@@ -103,7 +103,7 @@ final class WireConnection implements ClientPort.Client {
             }
             flow();
         } catch (FrameBuffer.BrokenException | ApiException | SchemaException e) {
-            LOG.debug("a client of the queue port is sent away: {}", e.getMessage());
+            LOG.debug("disconnected a Kafka client: {}", e.getMessage());
             socket.close();
         } catch (RuntimeException | Error exception) {
             InternalErrors.QUEUE.add(exception);

@@ -107,7 +107,7 @@ public final class Certificates {
 
     private void logReloaded(List<Buffer> contents) {
         if (isUnlogged(Integer.toHexString(contents.hashCode()))) {
-            LOG.info("took the new certificate in {}", paths.get(0));
+            LOG.info("reloaded the certificate in {}", paths.get(0));
         }
     }
 

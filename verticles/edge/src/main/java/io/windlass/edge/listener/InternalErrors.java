@@ -49,7 +49,7 @@ public final class InternalErrors {
     public static void register(MeterRegistry registry) {
         for (InternalErrors errors : ALL) {
             FunctionCounter.builder("windlass.internal.errors", errors.count, LongAdder::sum)
-                    .description("Requests that met an exception in the node")
+                    .description("Requests that failed with an internal error")
                     .tag("part", errors.part)
                     .register(registry);
         }

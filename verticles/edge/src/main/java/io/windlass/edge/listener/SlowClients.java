@@ -17,14 +17,14 @@ public final class SlowClients {
     /** Registers the counter of closed connections. */
     public static void register(MeterRegistry registry) {
         FunctionCounter.builder("windlass.slow.clients", CLOSED, LongAdder::sum)
-                .description("Connections closed because the client did not read its answers")
+                .description("Connections closed because the client did not read its responses")
                 .register(registry);
     }
 
     /** Closes a connection; called on its event loop. */
     public static void close(Channel channel) {
         LOG.warn(
-                "closed the connection of {}: it did not read its answers",
+                "closed the connection of {}: it did not read its responses",
                 channel.remoteAddress());
         CLOSED.increment();
         // A close through Vert.x would wait until the client has read everything.

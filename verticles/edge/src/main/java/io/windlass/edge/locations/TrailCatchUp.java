@@ -94,7 +94,10 @@ final class TrailCatchUp {
     private void end() {
         isActive = false;
         if (count > 0) {
-            LOG.info("{} has sent {} locations that came while this node was away", source, count);
+            LOG.info(
+                    "{} has sent {} locations that arrived while this node was down",
+                    source,
+                    count);
         }
     }
 

@@ -187,7 +187,7 @@ public final class TrailStore implements Trails {
     private void failed(Throwable problem) {
         if (!hasFailed) {
             hasFailed = true;
-            LOG.error("locations cannot be kept: {}", problem.toString());
+            LOG.error("locations cannot be stored: {}", problem.toString());
         }
     }
 }

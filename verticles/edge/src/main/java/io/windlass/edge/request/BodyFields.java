@@ -98,7 +98,7 @@ final class BodyFields {
                 raws[places[found]] = value;
                 guess = found + 1;
             } else {
-                in.trouble("the member " + name.get() + " is there twice");
+                in.trouble("the member " + name.get() + " is duplicated");
             }
         }
         return unknown;

@@ -46,16 +46,16 @@ public record ProblemKind(String code, int status, String title, String outcome,
     public static final ProblemKind NOT_FOUND =
             edge("not-found", 404, "There is nothing at this path");
     public static final ProblemKind METHOD_NOT_ALLOWED =
-            edge("method-not-allowed", 405, "The path does not take this method");
+            edge("method-not-allowed", 405, "The method is not allowed for this path");
     public static final ProblemKind REQUEST_TIMEOUT =
             new ProblemKind(
                     "request-timeout",
                     408,
-                    "The request did not arrive in time",
+                    "The request timed out",
                     NOT_EXECUTED,
                     Rejection.Retry.SAME_ID.word());
     public static final ProblemKind BODY_TOO_LARGE =
-            edge("body-too-large", 413, "The body is larger than this path takes");
+            edge("body-too-large", 413, "The request body is too large");
     public static final ProblemKind URI_TOO_LONG =
             edge("uri-too-long", 414, "The request line is too long");
     public static final ProblemKind UNSUPPORTED_MEDIA_TYPE =
@@ -63,12 +63,12 @@ public record ProblemKind(String code, int status, String title, String outcome,
     public static final ProblemKind EXPECTATION_FAILED =
             edge("expectation-failed", 417, "The only supported expectation is 100-continue");
     public static final ProblemKind UPGRADE_REQUIRED =
-            edge("upgrade-required", 426, "The path takes WebSockets only");
+            edge("upgrade-required", 426, "The path requires a WebSocket upgrade");
     public static final ProblemKind RATE_LIMITED =
             new ProblemKind(
                     "rate-limited",
                     429,
-                    "Too many requests in a short time",
+                    "The rate limit is exceeded",
                     NOT_EXECUTED,
                     Rejection.Retry.SAME_ID.word());
     public static final ProblemKind HEADERS_TOO_LARGE =

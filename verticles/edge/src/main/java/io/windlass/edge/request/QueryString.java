@@ -52,7 +52,7 @@ public final class QueryString {
                         MALFORMED, name.orElse(""), "the query is not percent-encoded UTF-8");
             }
             if (values.put(name.get(), value.get()) != null) {
-                return Read.bad(REPEATED, name.get(), name.get() + " is there more than once");
+                return Read.bad(REPEATED, name.get(), name.get() + " is given more than once");
             }
         }
         values.remove(Credentials.TOKEN);

@@ -15,11 +15,11 @@ final class RespMeters {
     /** Registers the meters in {@code registry}. */
     RespMeters(MeterRegistry registry) {
         FunctionCounter.builder("windlass.resp.commands", commands, LongAdder::sum)
-                .description("Commands that partitions have answered")
+                .description("Redis commands served")
                 .register(registry);
         this.times =
                 AnswerTimes.timer("windlass.resp.latency")
-                        .description("From a run of commands to its answers")
+                        .description("Latency of a pipeline of Redis commands")
                         .register(registry);
     }
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 record Availability(
         Hotel.Id id,
         @Property(value = "The first night.", example = "2027-03-01") LocalDate from,
-        @Property(value = "The morning of departure.", example = "2027-03-04") LocalDate to,
+        @Property(value = "The check-out date.", example = "2027-03-04") LocalDate to,
         @Property(
                         value = "The guests per room.",
                         example = "2",

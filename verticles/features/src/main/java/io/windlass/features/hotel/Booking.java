@@ -19,7 +19,7 @@ record Booking(
         @Property(value = "The currency of the price.", example = "USD") String currency,
         @Property("The price of each night.") List<NightRate> nights,
         @Property(
-                        value = "The expiry of a draft.",
+                        value = "The expiry of an unpaid reservation.",
                         example = "2027-02-01T12:00:00Z",
                         omitted = true)
                 Optional<String> heldUntil,

@@ -54,7 +54,7 @@ sealed interface DeskQuestion extends Question<Hotels> {
                             defaultValue = "100")
                     int limit,
             @Property(
-                            value = "The next_cursor of the page before.",
+                            value = "The next_cursor of the previous page.",
                             example = "17",
                             max = 18,
                             pattern = "^[0-9]{1,18}$")
@@ -158,7 +158,7 @@ sealed interface DeskQuestion extends Question<Hotels> {
 
     /** The arrivals of a day. */
     record Day(
-            @Property("The paid reservations that start on this day.") List<Arrival> arrivals,
+            @Property("The paid reservations that check in on this day.") List<Arrival> arrivals,
             @Property("The arrivals to move to another hotel, cheapest first.")
                     List<Arrival> overCapacity)
             implements RecordDocument {}

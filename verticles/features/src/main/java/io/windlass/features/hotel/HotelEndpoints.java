@@ -44,7 +44,7 @@ final class HotelEndpoints {
                             Endpoint.Method.PUT,
                             HOTEL,
                             OPERATE,
-                            "Adds or changes a hotel",
+                            "Creates or updates a hotel",
                             SET.fields(),
                             Optional.empty(),
                             new Verb.Submit<>(
@@ -57,7 +57,7 @@ final class HotelEndpoints {
                                     603,
                                     HOTEL + "/room-types/{room_type}",
                                     OPERATE,
-                                    "Adds or changes a room type")
+                                    "Creates or updates a room type")
                             .submits(
                                     OwnerCommand.PutRoomType.class,
                                     RoomType.Told.class,
@@ -77,7 +77,11 @@ final class HotelEndpoints {
                                     READ,
                                     "Previews rates under other price steps")
                             .asks(SimulatePrices.class, SimulatePrices.Told.class),
-                    get(607, HOTEL + "/availability", READ, "Lists the rooms for a stay")
+                    get(
+                                    607,
+                                    HOTEL + "/availability",
+                                    READ,
+                                    "Lists the availability and prices for a stay")
                             .asks(Availability.class, Availability.Told.class),
                     get(608, HOTEL + "/reservations", READ, "Lists the reservations of a night")
                             .asks(DeskQuestion.ShowNight.class, DeskQuestion.Page.class),

@@ -13,7 +13,7 @@ record Stay(
         @PartitionKey @Property(value = "The hotel.", example = "h1") String hotelId,
         @Property(value = "The type of room.", example = "double") String roomType,
         @Property(value = "The first night.", example = "2027-03-01") LocalDate checkIn,
-        @Property(value = "The morning of departure.", example = "2027-03-03") LocalDate checkOut,
+        @Property(value = "The check-out date.", example = "2027-03-03") LocalDate checkOut,
         @Property(
                         value = "The number of rooms.",
                         example = "1",

@@ -79,13 +79,13 @@ record Delivery(Id id, long webhook, News news, Status status, String result, Re
             @Property(value = "The header webhook-id of the message.", example = "msg_1")
                     String messageId,
             @Property(value = "The event.", example = "payment.succeeded") String event,
-            @Property("What has become of it.") Status status,
-            @Property(value = "How often it was sent.", example = "1") int attempts,
-            @Property(value = "What came of the last attempt.", example = "status 500")
+            @Property("The delivery status.") Status status,
+            @Property(value = "The number of attempts.", example = "1") int attempts,
+            @Property(value = "The result of the last attempt.", example = "status 500")
                     Optional<String> lastResult,
-            @Property(value = "When the event was.", example = "2027-01-01T09:00:00Z")
+            @Property(value = "The time of the event.", example = "2027-01-01T09:00:00Z")
                     long createdAtNanos,
-            @Property(value = "When it is sent next.", example = "2027-01-01T09:00:05Z")
+            @Property(value = "The time of the next attempt.", example = "2027-01-01T09:00:05Z")
                     Optional<Long> nextAttemptAtNanos)
             implements RecordDocument {}
 

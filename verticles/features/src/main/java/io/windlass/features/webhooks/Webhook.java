@@ -31,7 +31,7 @@ record Webhook(Id id, Wish wish, long number, String secret) {
     /** The subscription: a URL and event patterns. */
     record Wish(
             @Property(
-                            value = "Where messages are posted to, by http or https.",
+                            value = "The endpoint URL, http or https.",
                             example = "https://shop.example/hooks",
                             max = 500,
                             pattern =
@@ -40,8 +40,8 @@ record Webhook(Id id, Wish wish, long number, String secret) {
                     String url,
             @Property(
                             value =
-                                    "The events that it wants to know, as the manual lists them;"
-                                            + " payment.* stands for all that begin like that.",
+                                    "The subscribed event types, as the manual lists them;"
+                                            + " payment.* matches all with that prefix.",
                             example = "payment.succeeded",
                             max = 50)
                     List<String> events) {
@@ -67,8 +67,8 @@ record Webhook(Id id, Wish wish, long number, String secret) {
             Wish wish,
             @Property(
                             value =
-                                    "Verifies the messages: whsec_ and base64. Told when the"
-                                            + " webhook is added, and never again.",
+                                    "The signing secret: whsec_ and base64. It is returned"
+                                            + " only when the webhook is created.",
                             example = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw",
                             omitted = true)
                     Optional<String> secret)

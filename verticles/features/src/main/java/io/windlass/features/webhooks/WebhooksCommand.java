@@ -58,7 +58,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
     record Announce(
             @Tenant int tenant,
             @Property(
-                            value = "The message: the same one again is not sent twice.",
+                            value = "The message id; a duplicate is not delivered again.",
                             example = "shop-17",
                             code = "invalid-id")
                     CommandId messageId,
@@ -69,7 +69,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
                             pattern = "^[a-z0-9_]+([.][a-z0-9_]+)*$")
                     String event,
             @Property(
-                            value = "What has happened.",
+                            value = "The payload.",
                             example = "{}",
                             max = DataType.CHARS_MAX,
                             type = DataType.class)

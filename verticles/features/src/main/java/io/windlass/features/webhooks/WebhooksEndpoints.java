@@ -43,7 +43,8 @@ final class WebhooksEndpoints {
                         Endpoint.Method.PUT,
                         WEBHOOK,
                         OPERATE,
-                        "Adds a webhook and tells its secret once, or changes what it wants",
+                        "Creates a webhook and returns its signing secret, or"
+                                + " updates its subscription",
                         NEW.fields(),
                         Optional.empty(),
                         new Verb.Submit<>(
@@ -54,17 +55,13 @@ final class WebhooksEndpoints {
                         .asks(WebhooksQuestion.ShowWebhook.class, WebhooksQuestion.Entry.class),
                 get(1_003, ALL, OPERATE, "Lists all webhooks")
                         .asks(WebhooksQuestion.ListWebhooks.class, WebhooksQuestion.All.class),
-                delete(1_004, WEBHOOK, OPERATE, "Removes a webhook")
+                delete(1_004, WEBHOOK, OPERATE, "Deletes a webhook")
                         .submits(WebhooksCommand.RemoveWebhook.class, WebhooksEvent.Removed.class),
-                get(1_005, DELIVERIES, READ, "Lists the newest messages to a webhook")
+                get(1_005, DELIVERIES, READ, "Lists the latest deliveries of a webhook")
                         .asks(WebhooksQuestion.ListDeliveries.class, WebhooksQuestion.Newest.class),
-                post(
-                                1_006,
-                                DELIVERIES + "/{delivery_id}/resend",
-                                WRITE,
-                                "Sends a message to a webhook again")
+                post(1_006, DELIVERIES + "/{delivery_id}/resend", WRITE, "Resends a delivery")
                         .submits(WebhooksCommand.Resend.class, WebhooksEvent.Again.class),
-                post(1_007, ANNOUNCEMENTS, WRITE, "Tells the webhooks that something has happened")
+                post(1_007, ANNOUNCEMENTS, WRITE, "Publishes an event to the subscribed webhooks")
                         .submits(WebhooksCommand.Announce.class, WebhooksEvent.Receipt.class));
     }
 

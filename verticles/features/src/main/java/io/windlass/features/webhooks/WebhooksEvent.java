@@ -88,7 +88,7 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     /** The response to an announcement. */
     record Receipt(
             @Property(value = "The message.", example = "shop-17") String messageId,
-            @Property(value = "How many webhooks are told.", example = "1") int webhooks)
+            @Property(value = "The number of subscribed webhooks.", example = "1") int webhooks)
             implements RecordDocument {}
 
     /** A delivery attempt succeeded or failed. */

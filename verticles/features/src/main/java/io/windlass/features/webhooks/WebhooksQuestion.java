@@ -54,7 +54,7 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
     record ListDeliveries(
             Webhook.Id webhook,
             @Property(
-                            value = "The greatest length of the list.",
+                            value = "The maximum number of deliveries.",
                             example = "100",
                             min = 1,
                             max = 1_000,

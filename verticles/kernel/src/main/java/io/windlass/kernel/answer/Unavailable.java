@@ -24,7 +24,7 @@ public record Unavailable(Reason reason, String detail) implements Answer {
     /** The reason for which a request cannot be served now. */
     public enum Reason {
         /** The node is overloaded; nothing was executed. */
-        OVERLOADED(16, 503, "The node is full"),
+        OVERLOADED(16, 503, "The node is overloaded"),
         /** The partition has not recovered yet; nothing was executed. */
         STARTING(17, 503, "The node is starting"),
         /** The partition has no leader; nothing was executed. */

@@ -100,7 +100,7 @@ final class PartitionCopy implements Closeable {
         return new IOException(
                 "partition "
                         + settings.partition()
-                        + " has let go of old events while they were copied: try again");
+                        + " deleted old events while they were copied: try again");
     }
 
     private long hint() throws IOException {

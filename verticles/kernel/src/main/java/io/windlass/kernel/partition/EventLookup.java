@@ -132,7 +132,7 @@ final class EventLookup {
         String detail =
                 "the event at "
                         + new Position(partition, sequence)
-                        + " has gone: the oldest one that is kept is "
+                        + " was deleted by retention: the oldest retained one is "
                         + new Position(partition, oldest());
         return sequence < oldest()
                 ? Optional.of(new Malformed(Malformed.POSITION_EXPIRED, "", detail))

@@ -165,7 +165,7 @@ final class Inquiries {
                     reply(
                             Replies.unavailable(
                                     Reason.OVERLOADED,
-                                    "too many requests wait for news: try again later"));
+                                    "too many long polls are waiting: try again later"));
                     return;
                 }
                 openWaits++;

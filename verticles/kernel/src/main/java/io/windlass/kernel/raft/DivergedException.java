@@ -8,6 +8,6 @@ public final class DivergedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     DivergedException() {
-        super("its rows differ from those of most other replicas at the same position");
+        super("its state has diverged from the majority of replicas at" + " the same position");
     }
 }

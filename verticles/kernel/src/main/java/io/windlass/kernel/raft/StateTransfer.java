@@ -90,7 +90,8 @@ final class StateTransfer {
 
     private void offered(StateOffer offer) throws IOException {
         LOG.info(
-                "partition {} lacks events that have gone: it copies {} bytes from node {}",
+                "partition {} is behind the retained log: it copies a"
+                        + " snapshot of {} bytes from node {}",
                 incoming.own().partition(),
                 offer.items().stream().mapToLong(StateOffer.Item::bytes).sum(),
                 Member.node(donor));
@@ -174,7 +175,7 @@ final class StateTransfer {
             step.run();
         } catch (IOException | RuntimeException e) {
             LOG.warn(
-                    "partition {} could not copy the state of node {} and tries again: {}",
+                    "partition {} could not copy the snapshot of node {} and will retry: {}",
                     incoming.own().partition(),
                     Member.node(donor),
                     e.toString());

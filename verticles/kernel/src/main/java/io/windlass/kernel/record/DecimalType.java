@@ -54,8 +54,7 @@ record DecimalType(int places, long min, long max, boolean isRounded, String cod
                         + max
                         + " with "
                         + digits()
-                        + " digits"
-                        + " behind the point");
+                        + " decimal places");
     }
 
     private String digits() {

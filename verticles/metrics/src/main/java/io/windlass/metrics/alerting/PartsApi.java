@@ -119,7 +119,8 @@ public final class PartsApi {
     public AlertResponse removeReceiver(AlertRequest query) {
         for (String text : of(query, Kind.ROUTE).values()) {
             if (AlertRoute.parse(text).receiver().equals(query.name())) {
-                throw AlertingException.invalid("a route leads to this receiver: remove it first");
+                throw AlertingException.invalid(
+                        "a route uses this receiver: delete the route first");
             }
         }
         return remove(query, Kind.RECEIVER);

@@ -51,11 +51,11 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
             @Tenant int tenant,
             @Property(
                             value =
-                                    "The version that the changes are based on; a newer one refuses"
-                                            + " them. Missing, they count in any case.",
+                                    "The expected version; the changes are rejected if it is"
+                                            + " stale. Without it they always apply.",
                             example = "7")
                     Optional<Long> version,
-            @Property("The changes, which count together.") List<Change> changes)
+            @Property("The changes, which apply atomically.") List<Change> changes)
             implements AlertsCommand {
         @Override
         public boolean isOpening() {

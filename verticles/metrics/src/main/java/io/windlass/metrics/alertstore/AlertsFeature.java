@@ -55,14 +55,13 @@ public final class AlertsFeature implements Feature<Alerts> {
                                 1_101,
                                 "/v1/alert-entries/changes",
                                 Endpoint.Scope.OPERATE,
-                                "Changes what the node has noted about alerts; meant for the node"
-                                        + " itself")
+                                "Changes the stored alerting state; internal")
                         .submits(AlertsCommand.ChangeEntries.class, AlertsEvent.Changed.class),
                 RecordEndpoint.get(
                                 1_102,
                                 "/v1/alert-entries/{place}",
                                 Endpoint.Scope.OPERATE,
-                                "Lists what the node has noted about alerts")
+                                "Lists the stored alerting state; internal")
                         .asks(AlertsQuestion.ListEntries.class, AlertsQuestion.Page.class));
     }
 

@@ -16,8 +16,8 @@ public sealed interface AlertsQuestion extends Question<Alerts> {
             @Tenant int tenant,
             @Property(
                             value =
-                                    "The first place of the page: 0, or one more than that of the"
-                                            + " last entry of the page before.",
+                                    "The start of the page: 0, or the place of the previous"
+                                            + " page's last entry plus one.",
                             example = "0")
                     int place)
             implements AlertsQuestion {
@@ -46,7 +46,7 @@ public sealed interface AlertsQuestion extends Question<Alerts> {
                                             + " belong together.",
                             example = "7")
                     long version,
-            @Property("The entries, none behind the last page.") List<Shown> entries)
+            @Property("The entries; empty after the last page.") List<Shown> entries)
             implements RecordDocument {}
 
     /** An entry as clients see it. */

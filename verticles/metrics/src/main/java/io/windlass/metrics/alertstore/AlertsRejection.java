@@ -4,7 +4,7 @@ import io.windlass.kernel.answer.Rejection;
 
 /** Reasons to refuse, in order of precedence. */
 public enum AlertsRejection implements Rejection {
-    VERSION_CHANGED(2_101, 409, "The entries have changed meanwhile: read them again"),
+    VERSION_CHANGED(2_101, 409, "The entries were modified concurrently: read them again"),
     TOO_MANY_ENTRIES(2_102, 422, "There are too many entries of this kind: remove some first");
 
     private final Terms terms;

@@ -53,33 +53,37 @@ public final class AlertHandlers {
     private void own(PartsApi parts, RulesApi rules) {
         String file = "/v1/alert-rules/{name}";
         add("GET /v1/alert-rules", "Lists the rules", Scope.READ, parts::rules);
-        add("GET " + file, "Reads the rules of a name", Scope.READ, parts::rules);
-        add("PUT " + file, "Puts rules under a name", Scope.OPERATE, parts::putRules);
-        add("DELETE " + file, "Removes the rules of a name", Scope.OPERATE, parts::removeRules);
+        add("GET " + file, "Reads a rule file", Scope.READ, parts::rules);
+        add("PUT " + file, "Creates or replaces a rule file", Scope.OPERATE, parts::putRules);
+        add("DELETE " + file, "Deletes a rule file", Scope.OPERATE, parts::removeRules);
         add(
                 "POST /v1/alert-rules/backtest",
-                "Tells when a rule would have fired",
+                "Backtests an alerting rule on stored samples",
                 Scope.READ,
                 rules::backtest);
         String receiver = "/v1/receivers/{name}";
         add("GET /v1/receivers", "Lists the receivers", Scope.OPERATE, parts::receivers);
-        add("PUT " + receiver, "Puts a receiver", Scope.OPERATE, parts::putReceiver);
-        add("DELETE " + receiver, "Removes a receiver", Scope.OPERATE, parts::removeReceiver);
+        add("PUT " + receiver, "Creates or replaces a receiver", Scope.OPERATE, parts::putReceiver);
+        add("DELETE " + receiver, "Deletes a receiver", Scope.OPERATE, parts::removeReceiver);
         add(
                 "POST " + receiver + "/test",
-                "Sends a test to a receiver",
+                "Sends a test notification to a receiver",
                 Scope.OPERATE,
                 parts::testReceiver);
         String route = "/v1/routes/{name}";
         add("GET /v1/routes", "Lists the routes", Scope.READ, parts::routes);
-        add("PUT " + route, "Puts a route", Scope.OPERATE, parts::putRoute);
-        add("DELETE " + route, "Removes a route", Scope.OPERATE, parts::removeRoute);
+        add("PUT " + route, "Creates or replaces a route", Scope.OPERATE, parts::putRoute);
+        add("DELETE " + route, "Deletes a route", Scope.OPERATE, parts::removeRoute);
         String inhibition = "/v1/inhibitions/{name}";
-        add("GET /v1/inhibitions", "Lists the inhibitions", Scope.READ, parts::inhibitions);
-        add("PUT " + inhibition, "Puts an inhibition", Scope.OPERATE, parts::putInhibition);
+        add("GET /v1/inhibitions", "Lists the inhibition rules", Scope.READ, parts::inhibitions);
+        add(
+                "PUT " + inhibition,
+                "Creates or replaces an inhibition rule",
+                Scope.OPERATE,
+                parts::putInhibition);
         add(
                 "DELETE " + inhibition,
-                "Removes an inhibition",
+                "Deletes an inhibition rule",
                 Scope.OPERATE,
                 parts::removeInhibition);
     }
@@ -88,18 +92,23 @@ public final class AlertHandlers {
 
         String silence = "/api/v2/silence/{name}";
         add("GET /api/v2/status", "Reads the version", Scope.READ, manager::status);
-        add("GET /api/v2/receivers", "Names the receivers", Scope.READ, manager::receivers);
         add(
-                path("GET /api/v2/alerts", "Lists the alerts that fire")
+                "GET /api/v2/receivers",
+                "Lists the names of the receivers",
+                Scope.READ,
+                manager::receivers);
+        add(
+                path("GET /api/v2/alerts", "Lists the firing alerts")
                         .may("filter", "active", "silenced", "inhibited", "receiver"),
                 Scope.READ,
                 manager::alerts);
         add(
-                path("POST /api/v2/alerts", "Takes alerts of other programs").answers(OK, ""),
+                path("POST /api/v2/alerts", "Receives alerts from Prometheus and other clients")
+                        .answers(OK, ""),
                 Scope.WRITE,
                 manager::post);
         add(
-                path("GET /api/v2/alerts/groups", "Lists alerts by receiver")
+                path("GET /api/v2/alerts/groups", "Lists the alert groups")
                         .may("filter", "active", "silenced", "inhibited"),
                 Scope.READ,
                 manager::groups);
@@ -107,10 +116,14 @@ public final class AlertHandlers {
                 path("GET /api/v2/silences", "Lists the silences").may("filter"),
                 Scope.READ,
                 manager::silences);
-        add("POST /api/v2/silences", "Puts a silence", Scope.OPERATE, manager::postSilence);
+        add(
+                "POST /api/v2/silences",
+                "Creates or updates a silence",
+                Scope.OPERATE,
+                manager::postSilence);
         add("GET " + silence, "Reads a silence", Scope.READ, manager::silence);
         add(
-                path("DELETE " + silence, "Ends a silence").answers(OK, ""),
+                path("DELETE " + silence, "Expires a silence").answers(OK, ""),
                 Scope.OPERATE,
                 manager::expire);
     }

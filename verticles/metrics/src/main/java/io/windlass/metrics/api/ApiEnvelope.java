@@ -69,7 +69,7 @@ final class ApiEnvelope {
     }
 
     static ApiAnswer busy() throws IOException {
-        return error(UNAVAILABLE, "unavailable", "too many queries wait: ask again later");
+        return error(UNAVAILABLE, "unavailable", "too many queries are queued: retry later");
     }
 
     private static ApiAnswer error(int status, String type, String message) throws IOException {

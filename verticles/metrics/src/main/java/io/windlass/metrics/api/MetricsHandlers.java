@@ -59,12 +59,12 @@ public final class MetricsHandlers {
 
     private void ask(QueryApi query) {
         ask(
-                path("GET /api/v1/query", "Evaluates a query at one time")
+                path("GET /api/v1/query", "Evaluates an instant query")
                         .needs("query")
                         .may("time", "timeout", "limit"),
                 query::instant);
         ask(
-                path("GET /api/v1/query_range", "Evaluates a query at each step of a time")
+                path("GET /api/v1/query_range", "Evaluates a range query")
                         .needs("query", "start", "end", "step")
                         .may("timeout", "limit"),
                 query::range);
@@ -74,11 +74,13 @@ public final class MetricsHandlers {
                         .may("start", "end", "limit"),
                 query::series);
         ask(
-                path("GET /api/v1/labels", "Lists the names of labels")
+                path("GET /api/v1/labels", "Lists the label names")
                         .may(MATCH, "start", "end", "limit"),
                 query::labelNames);
         ask(
-                path("GET /api/v1/query_exemplars", "Answers with no exemplar: none are kept"),
+                path(
+                        "GET /api/v1/query_exemplars",
+                        "Returns an empty list, since exemplars are not stored"),
                 asked -> ApiEnvelope.texts(List.of()));
         ask(
                 path("GET /api/v1/label/{name}/values", "Lists the values of a label")
@@ -89,26 +91,29 @@ public final class MetricsHandlers {
 
     private void show(Parts parts) {
         get(
-                path("GET /api/v1/metadata", "Lists types and help texts of metrics")
-                        .may("metric", "limit"),
+                path("GET /api/v1/metadata", "Lists the metric metadata").may("metric", "limit"),
                 parts.query()::metadata);
         get(
-                path("GET /api/v1/targets", "Lists the targets of scrapes"),
+                path("GET /api/v1/targets", "Lists the scrape targets"),
                 parts.forwarder().byLeader("targets", parts.scrape()::targets));
         get(
-                path("GET /api/v1/status/buildinfo", "Reads the version, as Prometheus tells it"),
+                path("GET /api/v1/status/buildinfo", "Reads the build information"),
                 asked -> StoreApi.build(parts.version()));
         get(
-                path("GET /-/healthy", "Answers while it runs").answers(OK, TEXT),
+                path("GET /-/healthy", "Liveness probe: answers 200 while the process runs")
+                        .answers(OK, TEXT),
                 asked -> ApiAnswer.text(OK, "Windlass is healthy.\n"));
         get(
-                path("GET /-/ready", "Answers while it runs").answers(OK, TEXT),
+                path("GET /-/ready", "Liveness probe: answers 200 while the process runs")
+                        .answers(OK, TEXT),
                 asked -> ApiAnswer.text(OK, "Windlass is ready.\n"));
     }
 
     private void keep(RemoteWrite write, StoreApi store, ApiForwarder forwarder) {
         add(
-                path("POST /api/v1/write", "Takes samples: remote_write 1.0, compressed by snappy")
+                path(
+                                "POST /api/v1/write",
+                                "Receives samples by remote write 1.0, compressed with snappy")
                         .takes("application/x-protobuf")
                         .answers(DONE, ""),
                 new ApiHandler(shared, Scope.WRITE, WriteApi.BODY_BYTES, new WriteApi(write)));
@@ -121,25 +126,28 @@ public final class MetricsHandlers {
         operate(delete, byAll);
         operate(delete.by("PUT"), byAll);
         String retention = "/v1/retention";
-        get(path("GET " + retention, "Reads how long samples are kept"), own(store::retention));
+        get(path("GET " + retention, "Reads the retention of samples"), own(store::retention));
         operate(
-                path("PUT " + retention, "Sets how long samples are kept")
-                        .takes(DescribedPath.JSON),
+                path("PUT " + retention, "Sets the retention of samples").takes(DescribedPath.JSON),
                 own(forwarder.byAll("retention", store::putRetention)));
         get(
-                path("GET /v1/cardinality", "Lists the metrics and labels with most series")
+                path(
+                                "GET /v1/cardinality",
+                                "Lists the metrics and labels with the highest cardinality")
                         .may("limit"),
                 own(store::cardinality));
     }
 
     private void scrape(ScrapeApi scrape) {
         String one = "/v1/scrapes/{name}";
-        get(path("GET /v1/scrapes", "Lists the scrapes"), own(scrape::all));
-        get(path("GET " + one, "Reads a scrape"), own(scrape::get));
+        get(path("GET /v1/scrapes", "Lists the scrape jobs"), own(scrape::all));
+        get(path("GET " + one, "Reads a scrape job"), own(scrape::get));
         operate(
-                path("PUT " + one, "Begins a scrape, or changes it").takes(DescribedPath.JSON),
+                path("PUT " + one, "Creates or updates a scrape job").takes(DescribedPath.JSON),
                 own(scrape::put));
-        operate(path("DELETE " + one, "Ends a scrape").answers(DONE, ""), own(scrape::delete));
+        operate(
+                path("DELETE " + one, "Deletes a scrape job").answers(DONE, ""),
+                own(scrape::delete));
     }
 
     private static DescribedPath path(String endpoint, String summary) {

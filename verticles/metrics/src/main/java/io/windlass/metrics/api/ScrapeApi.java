@@ -47,7 +47,7 @@ public final class ScrapeApi {
         String name = asked.path().get(0);
         if (name.isBlank() || name.length() > NAME_CHARS_MAX) {
             throw QueryException.badData(
-                    "the name of a scrape has from 1 to " + NAME_CHARS_MAX + " characters");
+                    "the name of a scrape job has from 1 to " + NAME_CHARS_MAX + " characters");
         }
         ScrapeJob job = ScrapeJob.read(asked.tenant(), name, asked.body());
         notes.put(asked.tenant(), name, job.body().toString());
@@ -91,7 +91,7 @@ public final class ScrapeApi {
     }
 
     private static ApiAnswer absent(ApiRequest asked) {
-        String detail = "there is no scrape " + asked.path().get(0);
+        String detail = "there is no scrape job " + asked.path().get(0);
         return ApiAnswer.problem(Problem.of(ProblemKind.NOT_FOUND, detail));
     }
 

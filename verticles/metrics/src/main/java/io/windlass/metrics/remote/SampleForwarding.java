@@ -143,9 +143,9 @@ public final class SampleForwarding {
         }
         synchronized (this) {
             if (!isTaken && !hasRefused) {
-                LOG.warn("{} refuses samples: {}", to.url(), words);
+                LOG.warn("{} rejects samples: {}", to.url(), words);
             } else if (pauseMillis > 0) {
-                LOG.info("{} takes samples again", to.url());
+                LOG.info("{} accepts samples again", to.url());
             }
             hasRefused = !isTaken;
             pauseMillis = 0;
@@ -158,7 +158,7 @@ public final class SampleForwarding {
     /** Retries the request with increasing backoff. */
     private synchronized void later(String why) {
         if (pauseMillis == 0) {
-            LOG.warn("{} takes no samples, which wait for it: {}", to.url(), why);
+            LOG.warn("{} is unreachable; samples are queued: {}", to.url(), why);
         }
         pauseMillis = Math.min(PAUSE_MILLIS_MAX, Math.max(TURN_MILLIS, 2 * pauseMillis));
         vertx.setTimer(pauseMillis, timer -> goOn());

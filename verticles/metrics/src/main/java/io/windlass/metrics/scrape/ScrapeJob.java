@@ -68,7 +68,7 @@ public record ScrapeJob(
             String member = names.next();
             if (!MEMBERS.contains(member)) {
                 throw QueryException.badData(
-                        "a scrape has no member "
+                        "a scrape job has no field "
                                 + member
                                 + ", only "
                                 + String.join(", ", MEMBERS));

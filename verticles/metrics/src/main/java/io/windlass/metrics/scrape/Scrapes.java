@@ -67,7 +67,7 @@ public final class Scrapes {
             byte[] body = text.getBytes(StandardCharsets.UTF_8);
             into.put(key(tenant, name), ScrapeJob.read(tenant, name, body));
         } catch (QueryException newer) {
-            LOG.warn("scrape {} cannot be read: {}", name, newer.getMessage());
+            LOG.warn("scrape job {} cannot be read: {}", name, newer.getMessage());
         }
     }
 
@@ -119,7 +119,7 @@ public final class Scrapes {
                 .onFailure(
                         problem ->
                                 LOG.warn(
-                                        "the targets of scrape {} are not found: {}",
+                                        "service discovery of scrape job {} failed: {}",
                                         job.name(),
                                         String.valueOf(problem.getMessage())));
     }

@@ -69,13 +69,13 @@ public final class WriteRequest {
             end = in.position();
         }
         if (end == labels) {
-            throw new WireException("a series has no labels in front of its samples");
+            throw new WireException("a series has no labels before its samples");
         }
         batch.series(message, labels, end - labels);
         boolean hasMore = tag != LABEL;
         while (hasMore) {
             if (tag == LABEL) {
-                throw new WireException("a series has labels behind its samples");
+                throw new WireException("a series has labels after its samples");
             } else if (tag == SAMPLE) {
                 sample(in.message(), batch);
             } else if (tag == HISTOGRAM) {

@@ -31,8 +31,9 @@ public final class HazelcastDirectory implements Directory {
                     });
     private final EngineStatus status =
             new EngineStatus(
-                    "The directory of leaders is away, the node goes on without it",
-                    "The directory of leaders is back");
+                    "The Hazelcast directory of leaders is unreachable; the"
+                            + " node continues without it",
+                    "The Hazelcast directory of leaders is reachable again");
     private Optional<DirectoryMember> member = Optional.empty();
     private volatile int members;
 

@@ -41,7 +41,9 @@ public final class KafkaSink implements EventSink {
     private final AtomicReference<Producer<String, String>> producer = new AtomicReference<>();
 
     private final EngineStatus status =
-            new EngineStatus("Kafka is away, events are sent when it is back", "Kafka is back");
+            new EngineStatus(
+                    "Kafka is unreachable; events are sent when it recovers",
+                    "Kafka is reachable again");
     private volatile boolean isStopped;
 
     private KafkaSink(Vertx vertx, KafkaSettings settings) {

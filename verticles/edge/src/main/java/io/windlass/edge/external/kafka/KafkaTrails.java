@@ -35,7 +35,9 @@ public final class KafkaTrails implements Trails {
     private final Queue<Told> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waitingCount = new AtomicInteger();
     private final EngineStatus status =
-            new EngineStatus("Kafka is away, locations wait for it", "Kafka takes locations again");
+            new EngineStatus(
+                    "Kafka is unreachable; locations are buffered",
+                    "Kafka accepts locations again");
 
     private volatile boolean isClosed;
 

@@ -33,8 +33,8 @@ final class RedisChannels {
     private final Set<String> all = new LinkedHashSet<>();
     private final EngineStatus status =
             new EngineStatus(
-                    "Redis refuses sharded pub/sub, which it has since version 7",
-                    "Redis takes sharded pub/sub again");
+                    "Redis rejects sharded pub/sub, which needs version 7",
+                    "Redis accepts sharded pub/sub again");
     private Optional<RedisLine> line = Optional.empty();
     private boolean isConnecting;
     private int silentChecks;

@@ -27,7 +27,8 @@ public final class RedisClient {
 
     private final EngineStatus status =
             new EngineStatus(
-                    "Redis is away, the node goes on without it and tries again", "Redis is back");
+                    "Redis is unreachable; the node continues without it and retries",
+                    "Redis is reachable again");
     private Future<RedisLine> line;
     private volatile boolean isStopped;
     private volatile boolean isPolicyKnown;

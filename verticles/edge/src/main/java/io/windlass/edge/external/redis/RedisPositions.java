@@ -37,7 +37,8 @@ public final class RedisPositions implements Positions {
     private final RedisFollowings followings;
     private final Map<String, Update> waiting = new LinkedHashMap<>();
     private final EngineStatus status =
-            new EngineStatus("Redis refuses locations, they wait", "Redis takes locations again");
+            new EngineStatus(
+                    "Redis rejects locations; they are buffered", "Redis accepts locations again");
 
     private record Update(Trails.Thing thing, Trails.Location step, long endNanos) {}
 

@@ -40,7 +40,7 @@ public final class RedisSink implements EventSink {
 
     private final EngineStatus status =
             new EngineStatus(
-                    "Redis refuses scores, they are sent again later", "Redis takes scores again");
+                    "Redis rejects scores; they are retried later", "Redis accepts scores again");
 
     /**
      * A partition's last known position in Redis.
@@ -87,7 +87,7 @@ public final class RedisSink implements EventSink {
                                 return Future.succeededFuture(known);
                             }
                             LOG.info(
-                                    "Redis lacks scores of partition {}: they are sent again",
+                                    "Redis is missing scores of partition {}: resending them",
                                     partition);
                             return line.send(incomplete).map(known);
                         })
@@ -170,8 +170,8 @@ public final class RedisSink implements EventSink {
         for (String key : refused) {
             if (wrongTypeKeys.add(key)) {
                 LOG.warn(
-                        "The key {} of Redis is no sorted set, so it gets no scores. Delete it, and"
-                                + " all scores are sent again",
+                        "The Redis key {} is not a sorted set, so it gets no"
+                                + " scores. Delete it to have all scores resent",
                         key);
             }
         }
@@ -202,7 +202,7 @@ public final class RedisSink implements EventSink {
     /** Deletes the position, so that Redis gets everything again. */
     private Future<Void> restart(RedisLine line, int partition) {
         return line.send(Request.cmd(Command.DEL).arg(settings.position(partition)))
-                .compose(gone -> Future.failedFuture("Redis gets all scores again"));
+                .compose(gone -> Future.failedFuture("Resending all scores to Redis"));
     }
 
     @Override

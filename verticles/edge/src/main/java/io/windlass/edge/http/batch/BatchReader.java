@@ -75,7 +75,7 @@ public record BatchReader(String member, RequestReader item, BatchLimits limits)
                 throw new JsonReader.Refused(RequestReader.unknownField(name.get()));
             }
             if (isSeen) {
-                in.trouble("the member " + member + " is there twice");
+                in.trouble("the member " + member + " is duplicated");
             }
             isSeen = true;
             elements(in, items);

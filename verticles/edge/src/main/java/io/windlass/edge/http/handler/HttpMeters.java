@@ -78,8 +78,7 @@ public final class HttpMeters {
                         Optional.of(
                                 AnswerTimes.timer("windlass.http.latency")
                                         .description(
-                                                "From the head of the request to the last byte"
-                                                        + " written")
+                                                "Latency from the request headers to the last byte written")
                                         .tag("endpoint", endpoint)
                                         .register(registry));
             }

@@ -43,7 +43,7 @@ public record SharedHttp(
                 .register(registry);
         BodyRoom bodies = new BodyRoom(bodyBytesMax);
         Gauge.builder("windlass.http.body.bytes", bodies, BodyRoom::taken)
-                .description("Memory for request bodies and frames that come in several pieces")
+                .description("Memory that buffers incomplete request bodies and frames")
                 .register(registry);
         return new SharedHttp(
                 registry, new HttpMeters(registry), callers, connections, bodies, List.of());

@@ -19,15 +19,15 @@ final class Common {
     private static final Map<String, String> TEXTS =
             new TreeMap<>(
                     Map.of(
-                            "type", "The path of a page about the code.",
-                            "title", "The kind of problem, for people.",
-                            "detail", "What went wrong here, for people.",
-                            "code", "The kind of problem, for programs; later versions add some.",
+                            "type", "The path of the page that documents the error code.",
+                            "title", "A human-readable summary of the error.",
+                            "detail", "A human-readable explanation of this occurrence.",
+                            "code", "The error code; later versions may add codes.",
                             "instance", "The path of the affected resource.",
                             "position", "The log position of the refusal.",
                             "transaction_id", "The id of the transfer that was refused.",
                             "available", "The funds available in the debited account.",
-                            "requested", "The money that the transfer asked for."));
+                            "requested", "The requested amount."));
 
     private Common() {}
 
@@ -53,13 +53,13 @@ final class Common {
         headers.putObject(REPLAYED)
                 .put(
                         "description",
-                        "Present and true if the id was used before: this is the"
-                                + " first answer again.")
+                        "Present and true if the idempotency key was used before:"
+                                + " this is the original response.")
                 .putObject("schema")
                 .putArray("enum")
                 .add("true");
         headers.putObject(RETRY_AFTER)
-                .put("description", "Seconds to wait before the next try.")
+                .put("description", "Seconds to wait before a retry.")
                 .putObject("schema")
                 .put("type", "integer")
                 .put("minimum", 1);
@@ -99,7 +99,7 @@ final class Common {
         members.putObject("version")
                 .put("type", "integer")
                 .put("format", "int64")
-                .put("description", "The version that the account has.");
+                .put("description", "The current version of the account.");
         members.putObject("differs")
                 .put("type", "array")
                 .put("description", "The fields that differ from the first request with this id.")

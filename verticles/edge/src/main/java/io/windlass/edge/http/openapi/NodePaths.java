@@ -8,10 +8,10 @@ final class NodePaths {
 
     static final List<DescribedPath> ALL =
             List.of(
-                    path("GET /health/live", "Answers while it runs"),
+                    path("GET /health/live", "Liveness probe: answers 200 while the process runs"),
                     path(
                             "GET /health/ready",
-                            "Answers 200 when the node serves requests, else 503"),
+                            "Readiness probe: answers 200 when the node serves requests, else 503"),
                     path(
                             "GET /v1/info",
                             "Reads version, groups, partitions and limits of the node"),
@@ -24,18 +24,18 @@ final class NodePaths {
                                     "GET /v1/stream",
                                     "Opens a WebSocket for requests, which the manual describes")
                             .answers(101, ""),
-                    path("POST /v1/tokens", "Makes a short-lived token for a web page")
+                    path("POST /v1/tokens", "Creates a short-lived token for a web page")
                             .needs("path"),
                     path(
                             "POST /v1/cluster/handover",
-                            "Gives the partitions that this node leads to other nodes"),
+                            "Transfers the leadership of this node's partitions to other nodes"),
                     path(
                                     "POST /v1/cluster/remove",
-                                    "Removes a node that is gone from the partitions led here")
+                                    "Removes a lost node from the partitions that this node leads")
                             .needs("node"),
                     path(
                             "POST /v1/cluster/format",
-                            "Lets events be written in the newest format that all nodes read"));
+                            "Finalizes an upgrade: enables the newest format that all nodes read"));
 
     private NodePaths() {}
 

@@ -51,7 +51,9 @@ public final class OpenApi {
                 .putObject(KEY)
                 .put("type", "http")
                 .put("scheme", "bearer")
-                .put("description", "A key of the node's settings; nodes without keys need none.");
+                .put(
+                        "description",
+                        "An API key from the node's settings; a node without keys needs none.");
     }
 
     /**

@@ -35,7 +35,7 @@ final class LiveHandler implements HttpHandler {
         if (!request.canUpgradeToWebSocket()) {
             Responder.send(
                     request.response(),
-                    Problem.of(ProblemKind.BAD_REQUEST, "this path takes WebSockets only"));
+                    Problem.of(ProblemKind.BAD_REQUEST, "this path requires a WebSocket upgrade"));
         } else if (sockets >= SOCKETS_MAX) {
             request.response().setStatusCode(503).putHeader("Retry-After", "10").end();
         } else {

@@ -48,7 +48,7 @@ public final class LoopLag extends VerticleBase {
     public Future<?> start() {
         Timer meter =
                 Timer.builder("windlass.loop.lag")
-                        .description("How late an event loop runs a timer of 5 ms")
+                        .description("Event loop lag, measured with a timer of 5 ms")
                         .tag("loop", Thread.currentThread().getName())
                         .serviceLevelObjectives(STEPS)
                         .distributionStatisticExpiry(PART)

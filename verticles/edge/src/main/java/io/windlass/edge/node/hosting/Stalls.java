@@ -24,7 +24,7 @@ public final class Stalls extends VerticleBase {
         super();
         this.counter =
                 Counter.builder("windlass.stalls")
-                        .description("How often the Raft thread stood still for 0.3 s or longer")
+                        .description("Stalls of the Raft thread of 0.3 s or longer")
                         .tag("partition", Integer.toString(partition))
                         .register(registry);
     }

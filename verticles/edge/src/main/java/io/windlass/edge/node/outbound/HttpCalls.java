@@ -91,8 +91,7 @@ public final class HttpCalls {
         InetAddress[] found = InetAddress.getAllByName(host);
         for (InetAddress address : found) {
             if (!isAnyAllowed && !PublicAddress.is(address)) {
-                throw new UnknownHostException(
-                        url.getHost() + " is not an address of the internet");
+                throw new UnknownHostException(url.getHost() + " is not a public IP address");
             }
         }
         int defaultPort = url.getScheme().equalsIgnoreCase("https") ? 443 : 80;

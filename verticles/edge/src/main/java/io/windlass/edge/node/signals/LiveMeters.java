@@ -24,17 +24,16 @@ public final class LiveMeters {
     /** Registers the meters in {@code registry}. */
     public static void register(MeterRegistry registry) {
         Gauge.builder("windlass_live_connections", CONNECTIONS, LongAdder::sum)
-                .description(
-                        "Clients that are told at once what changes, such as where friends are")
+                .description("Clients connected for live updates, such as the locations of friends")
                 .register(registry);
         FunctionCounter.builder("windlass_live_messages", MESSAGES, LongAdder::sum)
-                .description("Messages to these clients")
+                .description("Messages sent to live clients")
                 .register(registry);
         FunctionCounter.builder("windlass_live_writes", WRITES, LongAdder::sum)
-                .description("Writes to these clients, each with all messages that waited")
+                .description("Batched writes to live clients")
                 .register(registry);
         FunctionCounter.builder("windlass_live_batches_lost", LOST, LongAdder::sum)
-                .description("Batches of signals thrown away because an event loop was behind")
+                .description("Batches of signals dropped because an event loop was behind")
                 .register(registry);
     }
 }

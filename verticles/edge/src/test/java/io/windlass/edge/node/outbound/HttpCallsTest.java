@@ -81,7 +81,7 @@ class HttpCallsTest {
     void anAddressThatAClientHasChosenIsNotOneOfThisComputer() throws Exception {
         CallResult result = send("/a", HttpCall.Reach.PUBLIC, false);
         assertEquals(CallResult.NONE, result.status());
-        assertTrue(result.trouble().contains("not an address of the internet"), result.trouble());
+        assertTrue(result.trouble().contains("not a public IP address"), result.trouble());
         assertEquals(List.of(), heard);
         assertEquals(200, send("/a", HttpCall.Reach.PUBLIC, true).status());
     }

@@ -63,7 +63,7 @@ public final class LeaderboardEndpoints {
                             Endpoint.Method.POST,
                             "/v1/leaderboards",
                             Endpoint.Scope.OPERATE,
-                            "Opens a leaderboard",
+                            "Creates a leaderboard",
                             List.of(
                                     LeaderboardFields.NEW_ID,
                                     LeaderboardFields.OPERATOR,

@@ -7,9 +7,13 @@ public enum LeaderboardRejection implements Rejection {
     /** The leaderboard of the path does not exist. */
     LEADERBOARD_NOT_FOUND(1088, 404, Retry.NEVER, "There is no such leaderboard"),
     /** The id was opened with other rules. */
-    LEADERBOARD_EXISTS_DIFFERENT(1089, 409, Retry.NEVER, "The leaderboard exists with other rules"),
+    LEADERBOARD_EXISTS_DIFFERENT(
+            1089,
+            409,
+            Retry.NEVER,
+            "The leaderboard already exists with a different configuration"),
     /** The partition has run out of season numbers. */
-    LEADERBOARDS_EXHAUSTED(1090, 409, Retry.NEVER, "No more leaderboards can be opened"),
+    LEADERBOARDS_EXHAUSTED(1090, 409, Retry.NEVER, "The limit of leaderboards is reached"),
     /** The user has no score here. */
     USER_NOT_RANKED(1091, 404, Retry.NEVER, "The user has no score on this leaderboard"),
     /** The event_id was used for a different report; its first outcome stands. */
@@ -30,7 +34,7 @@ public enum LeaderboardRejection implements Rejection {
     /** The leaderboard needs an external engine, but none is configured. */
     BACKEND_MISSING(1097, 409, Retry.NEVER, "The node has no Redis: set redis.server"),
     /** A member's score differs from the one that the command expects. */
-    SCORES_CHANGED_MEANWHILE(1098, 409, Retry.SAME_ID, "A score has changed meanwhile");
+    SCORES_CHANGED_MEANWHILE(1098, 409, Retry.SAME_ID, "A score was modified concurrently");
 
     private final Terms terms;
 

@@ -61,7 +61,7 @@ final class RedisArguments {
         if (whole.isEmpty()) {
             refuse(
                     RedisNumbers.isNumber(word)
-                            ? "score " + word + " is not a whole number of 64 bits"
+                            ? "score " + word + " is not a 64-bit integer"
                             : "value is not a valid float");
         }
         return whole.orElse(0L);

@@ -85,7 +85,8 @@ final class NewRequests {
 
     static Endpoint<Payments> putSeller(String path) {
         return submits(
-                RecordEndpoint.put(701, path, Endpoint.Scope.OPERATE, "Adds or changes a seller"),
+                RecordEndpoint.put(
+                        701, path, Endpoint.Scope.OPERATE, "Creates or updates a seller"),
                 NewSeller.class,
                 Seller.Shown.class,
                 NewSeller::command);
@@ -97,7 +98,7 @@ final class NewRequests {
                         704,
                         path,
                         Endpoint.Scope.WRITE,
-                        "Opens a payment of one or several orders"),
+                        "Creates a payment for one or more orders"),
                 NewPayment.class,
                 Payment.Shown.class,
                 (made, request) -> {
@@ -117,7 +118,7 @@ final class NewRequests {
         boolean isStripe = settings.stripe().isUsed();
         return submits(
                 RecordEndpoint.post(
-                        711, path, Endpoint.Scope.OPERATE, "Pays money out to a seller"),
+                        711, path, Endpoint.Scope.OPERATE, "Creates a payout to a seller"),
                 NewPayout.class,
                 Payout.Shown.class,
                 (made, request) ->

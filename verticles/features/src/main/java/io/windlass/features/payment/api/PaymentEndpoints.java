@@ -55,13 +55,29 @@ public final class PaymentEndpoints {
                                     Refund.Shown.class,
                                     Success.DONE,
                                     Success.CREATED),
-                    get(708, PAYMENTS + "/stuck", READ, "Lists work that needs an operator")
+                    get(
+                                    708,
+                                    PAYMENTS + "/stuck",
+                                    READ,
+                                    "Lists the stuck payments, refunds, payouts and transfers")
                             .asks(ListStuck.class, ListStuck.Stuck.class),
-                    post(709, PAYMENT + "/retry", OPERATE, "Asks the provider again")
+                    post(
+                                    709,
+                                    PAYMENT + "/retry",
+                                    OPERATE,
+                                    "Retries the status look-up at the payment provider")
                             .submits(ProviderCommand.RetryPayment.class, Payment.Shown.class),
-                    post(710, "/v1/orders/{order_id}/delivered", WRITE, "Makes an order payable")
+                    post(
+                                    710,
+                                    "/v1/orders/{order_id}/delivered",
+                                    WRITE,
+                                    "Marks an order as delivered, which makes it payable")
                             .submits(ShopCommand.DeliverOrder.class, ShopEvent.Delivery.class),
-                    post(713, "/sandbox/payments/{payment_id}/pay", WRITE, "Pays as a buyer would")
+                    post(
+                                    713,
+                                    "/sandbox/payments/{payment_id}/pay",
+                                    WRITE,
+                                    "Simulates the buyer's payment in the sandbox")
                             .submits(ProviderCommand.PayForTest.class, Payment.Shown.class),
                     get(715, PAYMENTS, READ, "Lists payments, newest first")
                             .asks(ListPayments.class, ListPayments.PaymentList.class),
@@ -73,7 +89,7 @@ public final class PaymentEndpoints {
                                     719,
                                     RECONCILIATIONS + "/run",
                                     OPERATE,
-                                    "Starts the nightly comparison now")
+                                    "Starts the nightly reconciliation now")
                             .submits(
                                     RunCommand.StartRun.class,
                                     Reconciliation.Shown.class,

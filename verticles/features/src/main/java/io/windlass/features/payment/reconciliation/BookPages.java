@@ -50,7 +50,7 @@ public final class BookPages {
                         Method.POST,
                         "/v1/reconciliations",
                         new Page.About(
-                                "Compares a settlement file with the books",
+                                "Reconciles a settlement file with the payments",
                                 CSV,
                                 PaymentPages.JSON,
                                 List.of(DATE, "psp")),

@@ -28,7 +28,7 @@ public record LedgerAudit(int tenant) implements Survey<List<LedgerAudit.Account
                     Endpoint.Method.GET,
                     PATH,
                     Endpoint.Scope.READ,
-                    "Compares the ledger with the payments",
+                    "Reconciles the ledger with the payments",
                     List.of(),
                     Optional.empty(),
                     new Verb.Scan<>(

@@ -45,13 +45,13 @@ public final class GroupEndpoints {
             @Property(value = "Receipts of messages.", example = "orders-0-0-1", max = 1_000)
                     List<String> receipts,
             @Property(
-                            value = "The seconds after which they come again.",
+                            value = "The seconds until they are redelivered.",
                             example = "5",
                             max = 43_200,
                             defaultValue = "0")
                     int delaySeconds,
             @Property(
-                            value = "Why, for the dead letters.",
+                            value = "The reason, which a dead letter keeps.",
                             example = "the printer has no paper",
                             max = REASON_CHARS_MAX)
                     Optional<String> reason) {
@@ -93,28 +93,37 @@ public final class GroupEndpoints {
         PollSource source = new LogSource(unpacker);
         return List.of(
                 Endpoints.runs(
-                        post(807, "/poll", "Gives a member of a group its next messages"),
+                        post(
+                                807,
+                                "/poll",
+                                "Polls the next messages for a member of a consumer group"),
                         PollRequest.class,
                         RecordEndpoint.result(Polled.class),
                         (read, request) -> Poll.plan(read, source, request.timeNanos())),
                 Endpoints.runs(
-                        post(808, "/ack", "Says that messages are done"),
+                        post(808, "/ack", "Acknowledges messages"),
                         AckRequest.class,
                         Acknowledged.RESULT,
                         (read, request) -> GroupPlans.acknowledge(read.command())),
                 Endpoints.runs(
-                        post(809, "/nack", "Has messages handed out again"),
+                        post(
+                                809,
+                                "/nack",
+                                "Negatively acknowledges messages, so that they are redelivered"),
                         NackRequest.class,
                         Acknowledged.RESULT,
                         (read, request) -> GroupPlans.acknowledge(read.command())),
                 Endpoints.runs(
-                        post(810, "/offsets", "Goes back, or goes on"),
+                        post(810, "/offsets", "Resets the offsets of a consumer group"),
                         OffsetsRequest.class,
                         OffsetsSet.RESULT,
                         (read, request) -> GroupPlans.commit(read.command())),
                 Endpoints.gathers(
                         RecordEndpoint.get(
-                                811, GROUP, READ, "Shows a group and how far it has read"),
+                                811,
+                                GROUP,
+                                READ,
+                                "Describes a consumer group with its offsets and lag"),
                         Group.Id.class,
                         GroupState.class,
                         ShowGroup::new));

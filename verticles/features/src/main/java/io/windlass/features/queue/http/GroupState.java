@@ -10,24 +10,31 @@ import java.util.Optional;
 /** The state of a consumer group as HTTP clients see it. */
 public record GroupState(
         @Property("Its members.") List<Reader> members,
-        @Property("The partitions that it reads.") List<Share> partitions,
-        @Property("The newest changes of who reads what.") List<Group.Change> rebalances)
+        @Property("Its assigned partitions.") List<Share> partitions,
+        @Property("The latest rebalances.") List<Group.Change> rebalances)
         implements RecordDocument {
 
     /** A member. */
     record Reader(
             @Property(value = "Its id.", example = "m1") String member,
-            @Property(value = "The name that it gives itself.", example = "m1") String client) {}
+            @Property(value = "The member id that the consumer chose.", example = "m1")
+                    String client) {}
 
     /** A partition and how far it was read. */
     public record Share(
             @Property(value = "The topic.", example = "orders") String topic,
             @Property(value = "The partition.", example = "2") int partition,
-            @Property(value = "The first offset that is not done.", example = "17") long committed,
-            @Property(value = "The offset that the next new message gets.", example = "18")
+            @Property(
+                            value = "The committed offset: the first one that is not acknowledged.",
+                            example = "17")
+                    long committed,
+            @Property(value = "The end offset, which the next new message gets.", example = "18")
                     long end,
-            @Property(value = "How many messages are not done.", example = "1") long lag,
-            @Property(value = "Who reads it; null if nobody does.", example = "m1")
+            @Property(
+                            value = "The consumer lag: the number of unacknowledged messages.",
+                            example = "1")
+                    long lag,
+            @Property(value = "The assigned member; null if there is none.", example = "m1")
                     Optional<String> member) {
         public Broker.NamedPartition lane() {
             return new Broker.NamedPartition(topic, partition);

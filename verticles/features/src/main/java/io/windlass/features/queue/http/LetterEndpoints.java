@@ -37,11 +37,11 @@ public final class LetterEndpoints {
     public record RedriveRequest(
             Topic.Id topic,
             @Property(
-                            value = "Why, for whoever looks into it later.",
+                            value = "The reason, for the audit trail.",
                             example = "the printer has paper again",
                             max = GroupEndpoints.REASON_CHARS_MAX)
                     String reason,
-            @Property(value = "Only those of this group.", example = "shipping")
+            @Property(value = "Only the dead letters of this consumer group.", example = "shipping")
                     Optional<String> group) {}
 
     public static List<Endpoint<Topics>> all(Unpacker unpacker) {
@@ -56,7 +56,7 @@ public final class LetterEndpoints {
                 Endpoint.Method.GET,
                 PATH,
                 READ,
-                "Lists messages that groups have given up",
+                "Lists the dead letters of a topic",
                 form.fields(),
                 Optional.empty(),
                 new Verb.Ask<>(
@@ -79,7 +79,7 @@ public final class LetterEndpoints {
                 Endpoint.Method.POST,
                 path,
                 OPERATE,
-                "Gives up to 1,000 dead letters to their groups once more",
+                "Redrives up to 1,000 dead letters to their consumer groups",
                 form.fields(),
                 Optional.empty(),
                 new Verb.Prepare<>(

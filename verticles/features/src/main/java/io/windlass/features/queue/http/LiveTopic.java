@@ -64,8 +64,8 @@ public final class LiveTopic implements Follower<Topics> {
                     Optional<Integer> partition,
             @Property(
                             value =
-                                    "The first offset that is wanted of each partition, earliest or"
-                                            + " latest; latest without it.",
+                                    "The start offset in each partition, earliest or latest;"
+                                            + " latest by default.",
                             example = "earliest",
                             pattern = "^([0-9]{1,18}|earliest|latest)$",
                             max = 18)
@@ -78,13 +78,13 @@ public final class LiveTopic implements Follower<Topics> {
     /** The first message of a stream, which lists the start offsets. */
     public record Begin(
             @Property(value = "Always begin.", example = "begin") String op,
-            @Property("The partitions that are told.") List<From> partitions)
+            @Property("The streamed partitions.") List<From> partitions)
             implements RecordDocument {}
 
     /** The start offset in one partition. */
     public record From(
             @Property(value = "The partition.", example = "2") int partition,
-            @Property(value = "The offset from which on it is told.", example = "17")
+            @Property(value = "The offset at which the stream starts.", example = "17")
                     long offset) {}
 
     /** A streamed message. */

@@ -21,22 +21,25 @@ public record NewMessage(
                 Optional<String> key,
         @Property(value = "The message.", example = "paid", type = LongText.class)
                 Optional<String> value,
-        @Property(value = "Texts by name.", example = "{\"a\":\"b\"}", type = Headers.Type.class)
+        @Property(
+                        value = "The message headers.",
+                        example = "{\"a\":\"b\"}",
+                        type = Headers.Type.class)
                 Optional<Headers> headers,
         @Property(
-                        value = "The partition; the key chooses one without it.",
+                        value = "The partition; by default the key chooses it.",
                         example = "2",
                         max = Topic.PARTITIONS_MAX - 1)
                 Optional<Integer> partition,
         @Property(
-                        value = "When readers get it, and not before; at once without it.",
+                        value = "The time of a delayed delivery; immediately by default.",
                         example = "2027-03-01T12:00:00.000000000Z")
                 Optional<Long> deliverAtNanos,
         @Property(
-                        value = "A name for the message: sent again, it changes nothing.",
+                        value = "A deduplication id: a message with the same id is stored once.",
                         example = "m-1")
                 Optional<String> messageId,
-        @Property("Says that key and value are bytes in this form.") Optional<Encoding> encoding) {
+        @Property("The encoding of a binary key and value.") Optional<Encoding> encoding) {
 
     /**
      * Whether the message needs its own batch, because it is deduplicated or delayed individually.

@@ -12,26 +12,27 @@ import java.util.Map;
 /** A member's request for messages. */
 public record PollRequest(
         Group.Id group,
-        @Property(value = "The member, as it calls itself.", example = "m1") String member,
-        @Property(value = "The topics that it reads.", example = "orders", min = 1, max = 100)
+        @Property(value = "The member id, chosen by the consumer.", example = "m1") String member,
+        @Property(value = "The subscribed topics.", example = "orders", min = 1, max = 100)
                 List<String> topics,
         @Property(
-                        value = "The most messages; fewer come if they are large.",
+                        value =
+                                "The maximum number of messages; fewer are returned if they are large.",
                         example = "100",
                         min = 1,
                         max = 1_000,
                         defaultValue = "100")
                 int limit,
         @Property(
-                        value = "The milliseconds for which an empty answer waits for a message.",
+                        value = "The long-poll timeout in milliseconds.",
                         example = "1000",
                         max = 30_000,
                         defaultValue = "0")
                 int waitMs,
         @Property(
                         value =
-                                "The seconds after which a message is handed out again unless it is"
-                                        + " acknowledged.",
+                                "The visibility timeout in seconds, after which an"
+                                        + " unacknowledged message is redelivered.",
                         example = "30",
                         min = 1,
                         max = 43_200,
@@ -39,8 +40,8 @@ public record PollRequest(
                 int visibleSeconds,
         @Property(
                         value =
-                                "Whether messages are done when they are handed out: each comes at"
-                                        + " most once then.",
+                                "Whether messages are acknowledged on delivery, which"
+                                        + " makes delivery at most once.",
                         defaultValue = "false")
                 boolean autoAck) {
     private static final long NANOS_PER_MILLI = 1_000_000;

@@ -7,14 +7,14 @@ import java.util.List;
 /** The response to a poll: the messages and the member's assignment. */
 record Polled(
         @Property("The messages.") List<Given> messages,
-        @Property("The partitions that belong to the member.") List<Owned> assignment)
+        @Property("The partitions assigned to the member.") List<Owned> assignment)
         implements RecordDocument {
 
     /** A message with its receipt. */
     record Given(
             @Property(value = "Its topic.", example = "orders") String topic,
             ReadMessage message,
-            @Property(value = "How often it was handed out.", example = "1") int delivery,
+            @Property(value = "The delivery count.", example = "1") int delivery,
             @Property(value = "Acknowledges it.", example = "orders-0-0-1") String receipt) {}
 
     /** A partition of a topic. */

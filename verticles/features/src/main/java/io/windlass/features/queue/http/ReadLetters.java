@@ -38,14 +38,15 @@ public final class ReadLetters implements Question<Topics> {
     public record Wanted(
             Topic.Id topic,
             @Property(
-                            value = "The most messages; fewer come if they are large.",
+                            value =
+                                    "The maximum number of messages; fewer are returned if they are large.",
                             example = "20",
                             min = 1,
                             max = 100,
                             defaultValue = "20")
                     int limit,
             @Property(
-                            value = "The next_cursor of the page before.",
+                            value = "The next_cursor of the previous page.",
                             example = "7",
                             pattern = "^[0-9]{1,18}$",
                             max = 18)
@@ -64,8 +65,10 @@ public final class ReadLetters implements Question<Topics> {
     /** A dead letter with its message. */
     public record Told(
             ReadMessage message,
-            @Property(value = "The group that has given it up.", example = "shipping") String group,
-            @Property(value = "How often the group was given it.", example = "5") int deliveries,
+            @Property(value = "The consumer group that dead-lettered it.", example = "shipping")
+                    String group,
+            @Property(value = "The number of deliveries to the group.", example = "5")
+                    int deliveries,
             @Property(
                             value = "Why it was not acknowledged.",
                             example = "not acknowledged in time",
@@ -87,8 +90,8 @@ public final class ReadLetters implements Question<Topics> {
 
     /** A page of dead letters. */
     public record Page(
-            @Property("The messages with the groups that have given them up.") List<Told> messages,
-            @Property(value = "Where the next page begins; null behind the last.", example = "7")
+            @Property("The dead letters with their consumer groups.") List<Told> messages,
+            @Property(value = "The cursor of the next page; null on the last page.", example = "7")
                     Optional<String> nextCursor)
             implements RecordDocument {}
 

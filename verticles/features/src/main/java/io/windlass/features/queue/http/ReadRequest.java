@@ -15,26 +15,29 @@ public record ReadRequest(
         @Property(value = "The partition.", example = "2", max = Topic.PARTITIONS_MAX - 1)
                 int partition,
         @Property(
-                        value = "The first offset that is wanted, or earliest or latest.",
+                        value = "The start offset, earliest or latest.",
                         example = "17",
                         pattern = "^([0-9]{1,18}|earliest|latest)$",
                         max = 18)
                 Optional<String> offset,
         @Property(
                         name = "time",
-                        value = "Begins with what came at this time or later, instead.",
+                        value =
+                                "Starts at the first message at or after this time,"
+                                        + " instead of at an offset.",
                         example = "2026-11-22T09:00:00.000000000Z")
                 Optional<Long> sinceAtNanos,
         @Property(value = "Only messages with this key.", example = "anna") Optional<String> key,
         @Property(
-                        value = "The most messages; fewer come if they are large.",
+                        value =
+                                "The maximum number of messages; fewer are returned if they are large.",
                         example = "100",
                         min = 1,
                         max = 1_000,
                         defaultValue = "100")
                 int limit,
         @Property(
-                        value = "The milliseconds for which an empty answer waits for a message.",
+                        value = "The long-poll timeout in milliseconds.",
                         example = "1000",
                         max = 30_000,
                         defaultValue = "0")

@@ -28,8 +28,8 @@ public record SendRequest(
         Topic.Id topic,
         @Property(
                         value =
-                                "The promise that is wanted; it is always all: most nodes have the"
-                                        + " messages on disk.",
+                                "The requested acks. The node always applies all: a quorum"
+                                        + " has the messages on disk.",
                         defaultValue = "all")
                 Acks acks,
         @Property(value = "The messages.", min = 1, max = 1_000) List<NewMessage> messages) {
@@ -44,7 +44,7 @@ public record SendRequest(
 
     public Read<List<KeyedValue>> contents(long nowNanos) {
         if (messages.isEmpty()) {
-            return Read.bad("invalid-field", "messages", "messages must have one or more");
+            return Read.bad("invalid-field", "messages", "messages must not be empty");
         }
         List<KeyedValue> contents = new ArrayList<>();
         for (NewMessage message : messages) {

@@ -37,17 +37,21 @@ public final class TopicEndpoints {
 
     public static List<Endpoint<Topics>> all(Unpacker unpacker) {
         return List.of(
-                put(801, TOPIC, OPERATE, "Makes a topic, or changes its terms")
+                put(801, TOPIC, OPERATE, "Creates a topic or changes its configuration")
                         .submits(PutTopic.class, Topic.class, Success.DONE, Success.CREATED),
-                get(802, TOPIC, READ, "Shows a topic").asks(ShowTopic.class, Topic.class),
+                get(802, TOPIC, READ, "Describes a topic").asks(ShowTopic.class, Topic.class),
                 Endpoints.gathers(
                         get(803, ALL_PATH, READ, "Lists the topics"),
                         ListTopics.class,
                         ListTopics.Page.class,
                         ListTopics::gathering),
-                delete(804, TOPIC, OPERATE, "Removes a topic with its messages")
+                delete(804, TOPIC, OPERATE, "Deletes a topic with its messages")
                         .submits(RemoveTopic.class, Topic.class),
-                get(815, TOPIC + "/partitions", READ, "Shows which messages partitions have")
+                get(
+                                815,
+                                TOPIC + "/partitions",
+                                READ,
+                                "Lists the start and end offsets of a topic's partitions")
                         .asks(ShowPartitions.class, ShowPartitions.Told.class),
                 send(),
                 read(unpacker),
@@ -79,7 +83,7 @@ public final class TopicEndpoints {
                 Endpoint.Method.GET,
                 path,
                 READ,
-                "Reads messages of a partition, and waits for them if there are none",
+                "Fetches messages from a partition, with long polling",
                 form.fields(),
                 Optional.empty(),
                 new Verb.Ask<>(
@@ -102,7 +106,7 @@ public final class TopicEndpoints {
                 Endpoint.Method.GET,
                 path,
                 READ,
-                "Streams the messages of a topic as they come",
+                "Streams the messages of a topic as they arrive",
                 form.fields(),
                 Optional.empty(),
                 new Verb.Watch<>(

@@ -91,7 +91,7 @@ public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
                             + " fit");
         }
         if (!sent.isSound()) {
-            return Read.bad(UNSOUND, "", "the bytes are no record batch of version 2");
+            return Read.bad(UNSOUND, "", "the bytes are not a record batch of version 2");
         }
         Send.Part part = new Send.Part(lane.partition(), Optional.empty(), 0, List.of(), sent);
         Topic.Id topic = new Topic.Id(tenant, lane.topic());

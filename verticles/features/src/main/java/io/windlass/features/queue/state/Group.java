@@ -29,8 +29,7 @@ public record Group(
         int number,
         State state,
         List<String> members,
-        @Property(value = "The newest changes of who reads what.", max = Group.CHANGES_MAX)
-                List<Change> changes) {
+        @Property(value = "The latest rebalances.", max = Group.CHANGES_MAX) List<Change> changes) {
     static final RecordTable<Id, Group> ROWS =
             RecordTable.of("reader-groups", Id.class, Group.class);
 
@@ -42,7 +41,7 @@ public record Group(
     /** Identifies a group. */
     public record Id(
             @Tenant int tenant,
-            @Property(value = "The group of readers.", example = "shipping") String group) {
+            @Property(value = "The consumer group.", example = "shipping") String group) {
         /** A fixed-size hash of the id, for use in other rows' keys. */
         public Id128 code() {
             return Hashes.ofTenantText(tenant, group);

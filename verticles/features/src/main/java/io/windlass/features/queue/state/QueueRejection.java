@@ -10,37 +10,53 @@ public enum QueueRejection implements Rejection {
     PARTITION_NOT_FOUND(1_802, 404, Retry.NEVER, "The topic has no such partition"),
     /** The topic has more partitions already. */
     PARTITIONS_CANNOT_SHRINK(
-            1_803, 409, Retry.NEVER, "A topic keeps its partitions: make another topic"),
+            1_803,
+            409,
+            Retry.NEVER,
+            "The number of partitions cannot decrease: create another topic"),
     /** Retention has removed the message. */
-    OFFSET_EXPIRED(1_804, 410, Retry.NEVER, "The message has expired"),
+    OFFSET_EXPIRED(
+            1_804,
+            410,
+            Retry.NEVER,
+            "The offset is out of range: retention has deleted the message"),
     /** The offset is beyond the end of the partition. */
-    OFFSET_AHEAD(1_805, 422, Retry.NEVER, "The partition has no such offset yet"),
+    OFFSET_AHEAD(
+            1_805,
+            422,
+            Retry.NEVER,
+            "The offset is out of range: it is beyond the end of the partition"),
     /** A producer with the same id has a newer epoch. */
-    PRODUCER_FENCED(1_806, 409, Retry.NEVER, "A newer producer has the same number"),
+    PRODUCER_FENCED(1_806, 409, Retry.NEVER, "The producer is fenced by a newer epoch"),
     /** The producer's sequence number is out of order. */
-    MESSAGES_MISSING(1_807, 409, Retry.NEVER, "Earlier messages of the producer are missing"),
+    MESSAGES_MISSING(1_807, 409, Retry.NEVER, "The producer's sequence number is out of order"),
     /** The group does not exist. */
-    GROUP_NOT_FOUND(1_808, 404, Retry.NEVER, "There is no such group"),
+    GROUP_NOT_FOUND(1_808, 404, Retry.NEVER, "There is no such consumer group"),
     /** The operation is not allowed while the group has members. */
-    GROUP_HAS_MEMBERS(1_809, 409, Retry.LATER, "The group has members"),
+    GROUP_HAS_MEMBERS(1_809, 409, Retry.LATER, "The consumer group is not empty"),
     /** The group has too many members, or a member's metadata is too large. */
-    GROUP_FULL(1_810, 409, Retry.LATER, "The group has no room for this member"),
+    GROUP_FULL(1_810, 409, Retry.LATER, "The consumer group has reached its maximum size"),
     /** The member never joined, or its session expired. */
-    MEMBER_UNKNOWN(1_811, 404, Retry.SAME_ID, "The group has no such member"),
+    MEMBER_UNKNOWN(1_811, 404, Retry.SAME_ID, "The member is unknown to the consumer group"),
     /** The member has no protocol in common with the group. */
-    PROTOCOL_DIFFERS(1_812, 409, Retry.NEVER, "The group shares partitions in another way"),
+    PROTOCOL_DIFFERS(
+            1_812, 409, Retry.NEVER, "The consumer group uses a different assignment strategy"),
     /** A rebalance is in progress, and the member must rejoin. */
-    GROUP_REBALANCING(1_813, 409, Retry.LATER, "The group shares its partitions anew"),
+    GROUP_REBALANCING(1_813, 409, Retry.LATER, "The consumer group is rebalancing"),
     /** The member's generation is stale. */
-    GENERATION_OVER(1_814, 409, Retry.LATER, "The group has shared its partitions anew"),
+    GENERATION_OVER(
+            1_814, 409, Retry.LATER, "The generation is stale: the consumer group has rebalanced"),
     /** The note beside an offset is longer than 4,096 characters. */
-    NOTE_TOO_LARGE(1_815, 422, Retry.NEVER, "The note beside the offset is too long"),
+    NOTE_TOO_LARGE(1_815, 422, Retry.NEVER, "The offset metadata is too long"),
     /** The messages were claimed, or the partition reassigned, after they were read. */
-    TAKEN_MEANWHILE(1_816, 409, Retry.SAME_ID, "The messages were taken meanwhile"),
+    TAKEN_MEANWHILE(1_816, 409, Retry.SAME_ID, "The messages were delivered to another poll"),
 
     /** Two clients poll different topics under one member id, which would rebalance endlessly. */
     MEMBER_DOUBLED(
-            1_817, 409, Retry.NEVER, "Another program polls other topics as the same member");
+            1_817,
+            409,
+            Retry.NEVER,
+            "Another consumer uses this member id with a different subscription");
 
     private final Terms terms;
 

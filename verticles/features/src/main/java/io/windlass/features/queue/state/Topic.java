@@ -42,14 +42,16 @@ public record Topic(Id id, int number, Terms terms) implements RecordDocument {
     /** The settings of a topic. */
     public record Terms(
             @Property(
-                            value = "The number of partitions. It may grow later; then keys move.",
+                            value =
+                                    "The number of partitions. Increasing it changes the partition of keys.",
                             example = "4",
                             min = 1,
                             max = PARTITIONS_MAX)
                     int partitions,
             Retention retention,
             @Property(
-                            value = "How often a message is handed out before it is a dead letter.",
+                            value =
+                                    "The maximum number of deliveries before a message is dead-lettered.",
                             example = "5",
                             min = 1,
                             max = DELIVERIES_MAX)
@@ -61,14 +63,14 @@ public record Topic(Id id, int number, Terms terms) implements RecordDocument {
     /** The retention time and size. Messages are removed when either limit is reached. */
     public record Retention(
             @Property(
-                            value = "The hours for which messages are kept.",
+                            value = "The retention time in hours.",
                             example = "336",
                             min = 1,
                             max = HOURS_MAX,
                             defaultValue = "336")
                     int retentionHours,
             @Property(
-                            value = "The bytes of messages that each partition keeps at most.",
+                            value = "The retention size of each partition in bytes.",
                             example = "1073741824",
                             min = 1)
                     Optional<Long> retentionBytes) {

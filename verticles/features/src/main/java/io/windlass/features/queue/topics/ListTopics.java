@@ -16,14 +16,14 @@ import java.util.Optional;
 public record ListTopics(
         @Tenant int tenant,
         @Property(
-                        value = "The most topics.",
+                        value = "The maximum number of topics.",
                         example = "100",
                         min = 1,
                         max = 1_000,
                         defaultValue = "100")
                 int limit,
         @Property(
-                        value = "The next_cursor of the page before.",
+                        value = "The next_cursor of the previous page.",
                         example = "invoices",
                         pattern = Topic.NAME,
                         max = 249)
@@ -33,7 +33,7 @@ public record ListTopics(
     public record Page(
             @Property("The topics.") List<Topic> topics,
             @Property(
-                            value = "Where the next page begins; null behind the last.",
+                            value = "The cursor of the next page; null on the last page.",
                             example = "invoices",
                             max = 249)
                     Optional<String> nextCursor)

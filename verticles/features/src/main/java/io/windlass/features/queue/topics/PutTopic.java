@@ -18,8 +18,8 @@ public record PutTopic(
         Topic.Id id,
         @Property(
                         value =
-                                "The number of partitions: 1 for a new topic without it. It may"
-                                        + " grow, and keys lead to other partitions then.",
+                                "The number of partitions; 1 by default for a new topic."
+                                        + " Increasing it changes the partition of keys.",
                         example = "4",
                         min = 1,
                         max = Topic.PARTITIONS_MAX)
@@ -27,8 +27,8 @@ public record PutTopic(
         Topic.Retention retention,
         @Property(
                         value =
-                                "How often a message is handed out before it is a dead letter: 5"
-                                        + " for a new topic without it.",
+                                "The maximum number of deliveries before a message is"
+                                        + " dead-lettered; 5 by default for a new topic.",
                         example = "5",
                         min = 1,
                         max = Topic.DELIVERIES_MAX)

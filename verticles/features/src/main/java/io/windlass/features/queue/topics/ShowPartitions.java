@@ -21,10 +21,11 @@ public record ShowPartitions(Topic.Id topic) implements Question<Topics> {
     /** A partition. */
     public record Part(
             @Property(value = "The number of the partition.", example = "2") int partition,
-            @Property(value = "The oldest offset that is kept.", example = "0") long startOffset,
-            @Property(value = "The offset that the next new message gets.", example = "18")
+            @Property(value = "The start offset: the oldest retained one.", example = "0")
+                    long startOffset,
+            @Property(value = "The end offset, which the next new message gets.", example = "18")
                     long endOffset,
-            @Property(value = "The bytes of the messages that are kept.", example = "4711")
+            @Property(value = "The size of the retained messages in bytes.", example = "4711")
                     long bytes) {
         static Part of(TopicPartition lane) {
             return new Part(lane.id().partition(), lane.start(), lane.end(), lane.bytes());

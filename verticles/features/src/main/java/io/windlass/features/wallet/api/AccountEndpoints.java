@@ -72,7 +72,7 @@ final class AccountEndpoints {
                     WalletEndpoints.get(
                             103,
                             PATH + "/balance",
-                            "Reads the balances of an account, as they are or as they were",
+                            "Reads the current or historical balances of an account",
                             List.of(
                                     WalletFields.ACCOUNT_ID,
                                     HistoryFields.AT_TIME,
@@ -81,25 +81,25 @@ final class AccountEndpoints {
                     action(
                             104,
                             "/freeze",
-                            "Stops debits, credits or both",
+                            "Freezes an account for debits, credits or both",
                             List.of(WalletFields.DIRECTION, WalletFields.REASON),
                             AccountEndpoints::freeze),
                     action(
                             105,
                             "/unfreeze",
-                            "Ends a freeze",
+                            "Unfreezes an account",
                             List.of(WalletFields.REASON),
                             AccountEndpoints::unfreeze),
                     action(
                             106,
                             "/close",
-                            "Closes an empty account for ever",
+                            "Closes an empty account permanently",
                             List.of(),
                             (request, target) -> new AccountCommand.CloseAccount(target)),
                     action(
                             107,
                             "/limit",
-                            "Sets how far a customer may go below zero",
+                            "Sets the overdraft limit of a customer account",
                             List.of(WalletFields.LIMIT),
                             (request, target) ->
                                     new AccountCommand.SetLimit(

@@ -32,7 +32,7 @@ final class EventEndpoints {
                     WalletEndpoints.get(
                             145,
                             "/v1/events",
-                            "Tells the events of all partitions, the oldest first",
+                            "Lists or streams the events of all partitions, oldest first",
                             List.of(
                                     HistoryFields.FROM_CUT,
                                     HistoryFields.TYPES,
@@ -43,7 +43,7 @@ final class EventEndpoints {
                     WalletEndpoints.get(
                             146,
                             "/v1/audit/journal",
-                            "Tells all movements of money as a journal of plain-text accounting",
+                            "Exports the ledger as a journal of plain-text accounting",
                             List.of(
                                     HistoryFields.TO_CUT,
                                     HistoryFields.LIMIT,

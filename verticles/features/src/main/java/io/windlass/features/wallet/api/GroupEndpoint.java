@@ -43,7 +43,7 @@ final class GroupEndpoint {
                     Endpoint.Method.POST,
                     "/v1/transfers/group",
                     Endpoint.Scope.WRITE,
-                    "Makes several transfers and steps of holds, or none",
+                    "Executes several transfers and hold operations atomically",
                     List.of(WalletFields.GROUP_ID, LEGS, WalletFields.WAIT),
                     Optional.of(WalletFields.GROUP_ID),
                     new Verb.Submit<>(

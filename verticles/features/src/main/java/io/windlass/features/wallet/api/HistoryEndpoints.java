@@ -39,7 +39,7 @@ final class HistoryEndpoints {
                     WalletEndpoints.get(
                             142,
                             PATH + "/explain",
-                            "Tells the event that made a balance what it is, or was",
+                            "Reads the event that produced a current or historical balance",
                             List.of(
                                     WalletFields.ACCOUNT_ID,
                                     HistoryFields.AT_TIME,
@@ -49,7 +49,7 @@ final class HistoryEndpoints {
                     WalletEndpoints.get(
                             143,
                             PATH + "/statement",
-                            "Lists what has moved the balance of an account",
+                            "Reads the statement of an account",
                             List.of(
                                     WalletFields.ACCOUNT_ID,
                                     HistoryFields.FROM,

@@ -44,7 +44,7 @@ final class HoldEndpoints {
                     post(
                             131,
                             PATH,
-                            "Keeps money for a payment",
+                            "Places a hold: reserves funds for a later capture",
                             WalletFields.NEW_HOLD,
                             List.of(
                                     WalletFields.HOLDER,
@@ -66,7 +66,7 @@ final class HoldEndpoints {
                     post(
                             133,
                             ONE + "/capture",
-                            "Pays from a hold",
+                            "Captures a hold, in full or in part",
                             WalletFields.HOLD_STEP,
                             List.of(
                                     WalletFields.HOLD_ID,
@@ -82,7 +82,7 @@ final class HoldEndpoints {
                     post(
                             134,
                             ONE + "/void",
-                            "Gives back what is left of a hold",
+                            "Voids a hold and releases the remaining funds",
                             WalletFields.HOLD_STEP,
                             List.of(
                                     WalletFields.HOLD_ID,

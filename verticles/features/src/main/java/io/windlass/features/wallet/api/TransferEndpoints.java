@@ -62,7 +62,7 @@ final class TransferEndpoints {
                     WalletEndpoints.get(
                             115,
                             "/v1/audit/trial-balance",
-                            "Sums up every currency in every partition, now or at a cut",
+                            "Computes the trial balance of every currency, now or at a cut",
                             List.of(HistoryFields.AT_CUT),
                             new Verb.Scan<>(
                                     WalletResults.TRIAL_BALANCE,
@@ -71,13 +71,13 @@ final class TransferEndpoints {
                     WalletEndpoints.get(
                             116,
                             "/v1/transfers/{transaction_id}/phases",
-                            "Shows the steps of a transfer",
+                            "Shows the phases of a transfer",
                             TransferSearch.FIELDS,
                             new Verb.Ask<>(WalletResults.PHASES, TransferEndpoints::phases)),
                     WalletEndpoints.get(
                             117,
                             "/v1/audit/in-transit",
-                            "Lists transfers between partitions that have not ended",
+                            "Lists the transfers in transit between partitions",
                             List.of(),
                             new Verb.Scan<>(
                                     WalletResults.IN_TRANSIT,
@@ -87,7 +87,7 @@ final class TransferEndpoints {
                             Endpoint.Method.POST,
                             "/v1/transfers/{transfer_id}/reverse",
                             Endpoint.Scope.WRITE,
-                            "Gives the money of a transfer back, or a part of it",
+                            "Reverses a transfer, in full or in part",
                             List.of(
                                     WalletFields.REVERSED,
                                     WalletFields.FROM,
@@ -109,7 +109,7 @@ final class TransferEndpoints {
                 Endpoint.Method.POST,
                 path,
                 Endpoint.Scope.WRITE,
-                "Moves money between two accounts",
+                "Transfers money between two accounts",
                 WalletFields.OF_TRANSFER,
                 Optional.of(WalletFields.TRANSACTION_ID),
                 SUBMIT);
@@ -121,7 +121,7 @@ final class TransferEndpoints {
                 Endpoint.Method.POST,
                 "/v1/transfers/batch",
                 Endpoint.Scope.WRITE,
-                "Makes many transfers, each with an outcome of its own",
+                "Submits a batch of transfers, each with its own outcome",
                 List.of(),
                 Optional.empty(),
                 new Verb.Batch<>(

@@ -95,7 +95,7 @@ public final class EventTypes {
                     return Read.bad(
                             INVALID_FIELD,
                             name,
-                            name + " are some of " + String.join(",", numbers.keySet()));
+                            name + " must be among " + String.join(",", numbers.keySet()));
                 }
                 wanted.add(number);
             }

@@ -39,9 +39,7 @@ public final class Amounts {
         int missing = currency.scale() - (point < 0 ? 0 : text.length() - point - 1);
         if (missing < 0) {
             return Read.bad(
-                    SCALE,
-                    field,
-                    currency.code() + " has " + currency.scale() + " digits behind the point");
+                    SCALE, field, currency.code() + " has " + currency.scale() + " decimal places");
         }
         long units = 0;
         for (int i = 0; i < text.length() + missing && units >= 0; i++) {
@@ -103,7 +101,7 @@ public final class Amounts {
         public Read<String> read(String name, Object raw) {
             if (!(raw instanceof String text)) {
                 return Read.bad(
-                        NOT_STRING, name, name + " must be a text: put the number in quotes");
+                        NOT_STRING, name, name + " must be a string: put the number in quotes");
             }
             return isWellFormed(text)
                     ? Read.good(text)

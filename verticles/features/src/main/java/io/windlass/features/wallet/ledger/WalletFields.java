@@ -193,7 +193,7 @@ public final class WalletFields {
             return Read.bad(
                     FieldType.INVALID_FIELD,
                     name,
-                    name + " must be an object whose members are texts");
+                    name + " must be an object whose values are strings");
         }
 
         private static int size(String text) {

@@ -34,7 +34,8 @@ public enum WalletRejection implements Rejection {
     /** No transfer with this id has left this account. */
     TRANSFER_NOT_FOUND(1041, 404, Retry.NEVER, "There is no such transfer"),
     /** The account is not, or no longer, as the request describes it. */
-    ACCOUNT_EXISTS_DIFFERENT(1042, 409, Retry.NEW_ID, "The account exists with other fields"),
+    ACCOUNT_EXISTS_DIFFERENT(
+            1042, 409, Retry.NEW_ID, "The account already exists with different fields"),
     /** The account's version differs from {@code if_version}. */
     VERSION_MISMATCH(1043, 409, Retry.NEVER, "The account has changed since this version"),
     /** The account's state or use does not allow it. */
@@ -43,11 +44,12 @@ public enum WalletRejection implements Rejection {
     ACCOUNT_NOT_EMPTY(1045, 409, Retry.LATER, "The account is not empty"),
     /** The code is registered with another scale or name. */
     CURRENCY_EXISTS_DIFFERENT(
-            1046, 409, Retry.NEVER, "The currency exists with another scale or name"),
+            1046, 409, Retry.NEVER, "The currency already exists with a different scale or name"),
     /** The currency registry is full. */
     CURRENCIES_EXHAUSTED(1047, 409, Retry.NEVER, "No more currencies can be registered"),
     /** A transfer that has moved nothing cannot be reversed. */
-    TRANSFER_NOT_SETTLED(1053, 409, Retry.LATER, "The transfer has moved no money"),
+    TRANSFER_NOT_SETTLED(
+            1053, 409, Retry.LATER, "The transfer did not succeed, so it cannot be reversed"),
     /** The account has no hold with this id. */
     HOLD_NOT_FOUND(1049, 404, Retry.NEVER, "There is no such hold"),
     /** The hold has ended with a capture. */
@@ -57,7 +59,8 @@ public enum WalletRejection implements Rejection {
     /** The hold has expired. */
     HOLD_EXPIRED(1052, 409, Retry.NEVER, "The hold has expired"),
     /** The id was used with another body; its first outcome stands. */
-    IDEMPOTENCY_MISMATCH(1048, 422, Retry.NEW_ID, "The id was used for a different request"),
+    IDEMPOTENCY_MISMATCH(
+            1048, 422, Retry.NEW_ID, "The idempotency key was used for a different request"),
     /** The source account does not exist. */
     SOURCE_NOT_FOUND(1025, 422, Retry.NEW_ID, "The source account does not exist"),
     /** The destination account does not exist. */
@@ -71,7 +74,7 @@ public enum WalletRejection implements Rejection {
     /** The destination account is frozen for credits. */
     DESTINATION_FROZEN(1030, 422, Retry.NEW_ID, "The destination account is frozen"),
     /** One of the accounts has another currency. */
-    CURRENCY_MISMATCH(1031, 422, Retry.NEW_ID, "An account has another currency"),
+    CURRENCY_MISMATCH(1031, 422, Retry.NEW_ID, "The currency does not match that of an account"),
     /** The source account's available balance is too low. */
     INSUFFICIENT_FUNDS(1032, 422, Retry.NEW_ID, "The source account has too little money"),
     /** A balance would exceed 64 bits. */
@@ -79,13 +82,15 @@ public enum WalletRejection implements Rejection {
     /** The hold names another account as its receiver. */
     HOLD_FOR_ANOTHER_ACCOUNT(1034, 422, Retry.NEW_ID, "The hold is for another account"),
     /** The capture exceeds the remainder of the hold. */
-    CAPTURE_EXCEEDS_HOLD(1035, 422, Retry.NEW_ID, "Less is left of the hold"),
+    CAPTURE_EXCEEDS_HOLD(
+            1035, 422, Retry.NEW_ID, "The capture exceeds the remaining amount of the hold"),
     /** The reversal exceeds the unreversed part of the transfer. */
-    REVERSAL_EXCEEDS_ORIGINAL(1036, 422, Retry.NEW_ID, "Less is left of the transfer"),
+    REVERSAL_EXCEEDS_ORIGINAL(
+            1036, 422, Retry.NEW_ID, "The reversal exceeds the remaining amount of the transfer"),
     /** The cancel reached a participant before the try. */
     TRANSFER_CANCELLED(1037, 422, Retry.NEW_ID, "The transfer was cancelled"),
     /** A leg places a hold under an id that its payer has used already. */
-    HOLD_ID_USED(1038, 422, Retry.NEW_ID, "The id of the hold was used already"),
+    HOLD_ID_USED(1038, 422, Retry.NEW_ID, "The hold id is already in use"),
     /** A leg needs a hold that another unfinished request is changing. */
     HOLD_IN_USE(1039, 422, Retry.NEW_ID, "Another request is changing the hold");
 
