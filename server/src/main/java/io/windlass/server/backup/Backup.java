@@ -1,5 +1,6 @@
 package io.windlass.server.backup;
 
+import io.windlass.server.process.CommandNames;
 import io.windlass.server.progress.ProgressBar;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +21,8 @@ public final class Backup {
     private static final String DATA = "--data";
     private static final String VERIFY = "--verify";
     private static final String USAGE =
-            "usage: scripts/backup --to DIR [--data DIR], or scripts/backup --verify DIR";
+            CommandNames.in(
+                    "usage: scripts/backup --to DIR [--data DIR], or scripts/backup --verify DIR");
 
     private Backup() {}
 

@@ -7,6 +7,7 @@ import io.windlass.server.imports.payments.Hints;
 import io.windlass.server.imports.payments.PaymentFormat;
 import io.windlass.server.imports.rows.UnclearFileException;
 import io.windlass.server.nodeapi.NodeApi;
+import io.windlass.server.process.CommandNames;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
@@ -138,7 +139,10 @@ public final class Demo {
             response = node.exchange("GET", path, NodeApi.JSON, Buffer.buffer());
         } catch (IOException e) {
             throw new IOException(
-                    "nothing listens at " + address + "; start a node with scripts/run first", e);
+                    "nothing listens at "
+                            + address
+                            + CommandNames.in("; start a node with scripts/run first"),
+                    e);
         }
         if (response.status() != 200) {
             throw new IOException(address + path + " says " + response.body());

@@ -1,6 +1,7 @@
 package io.windlass.server.demo;
 
 import io.windlass.server.imports.payments.Hints;
+import io.windlass.server.process.CommandNames;
 import java.net.URI;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -33,7 +34,8 @@ record DemoOptions(
         long seed,
         Optional<Path> out) {
     static final String USAGE =
-            """
+            CommandNames.in(
+                    """
             usage: scripts/demo FILE.csv [--external a,b] [--target host:port]
                    scripts/demo --sample [--lines N] [--seed N] [--out FILE | --target host:port]
 
@@ -48,7 +50,7 @@ record DemoOptions(
               --lines       lines of the sample (100000)
               --seed        the same seed makes the same sample (1)
               --out         writes the sample to a file and posts nothing
-            """;
+            """);
 
     private static final int LINES = 100_000;
     private static final long SEED = 1;

@@ -4,6 +4,7 @@ import io.vertx.core.Vertx;
 import io.windlass.server.imports.places.BusinessImport;
 import io.windlass.server.imports.rows.FileEncoding;
 import io.windlass.server.nodeapi.NodeApi;
+import io.windlass.server.process.CommandNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -64,6 +65,7 @@ public final class Import implements Callable<Integer> {
     /** Runs the program and exits the process. */
     public static void main(String[] arguments) {
         CommandLine line = new CommandLine(new Import()).setCaseInsensitiveEnumValuesAllowed(true);
+        line.setCommandName(CommandNames.in(line.getCommandName()));
         line.setExecutionExceptionHandler(
                 (problem, command, parsed) -> {
                     Throwable cause =
@@ -71,7 +73,7 @@ public final class Import implements Callable<Integer> {
                     if (!(cause instanceof IOException)) {
                         throw problem;
                     }
-                    System.err.println("scripts/import: " + cause.getMessage());
+                    System.err.println(line.getCommandName() + ": " + cause.getMessage());
                     return 1;
                 });
         System.exit(line.execute(arguments));

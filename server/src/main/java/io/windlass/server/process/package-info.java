@@ -1,2 +1,5 @@
-/** Runs a server in a child process, for the benchmarks and the demo. */
+/**
+ * Runs a server in a child process, for the demo and the benchmarks, and names the commands of the
+ * programs.
+ */
 package io.windlass.server.process;

@@ -1,5 +1,6 @@
 package io.windlass.server.replay;
 
+import io.windlass.server.process.CommandNames;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -19,8 +20,9 @@ import java.util.stream.Stream;
  */
 record ReplayOptions(Path data, Optional<Instant> to, boolean diff, boolean verify, int tenant) {
     static final String USAGE =
-            "usage: scripts/replay [--data DIR] [--verify | --diff | --to TIME [--tenant N]],"
-                    + " with a TIME such as 2026-11-22T09:00:00Z";
+            CommandNames.in(
+                    "usage: scripts/replay [--data DIR] [--verify | --diff | --to TIME [--tenant N]],"
+                            + " with a TIME such as 2026-11-22T09:00:00Z");
 
     private static final Instant NEVER = Instant.ofEpochSecond(Long.MAX_VALUE / 1_000_000_000);
 

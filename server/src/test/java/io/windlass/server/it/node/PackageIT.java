@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Packaged;
 import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.spi.ToolProvider;
@@ -59,8 +61,11 @@ class PackageIT {
             first.client().put("/v1/accounts/bank", Bodies.account("external")).expect(201);
             assertTrue(Files.isDirectory(directory.resolve("data")), "not where it was called");
             assertFalse(first.stderr().matches("(?s).*[٠-٩].*"), first::stderr);
+            importAndDemo(link, first.client());
             assertEquals(0, first.terminate());
         }
+        String balances = run(link, "replay", "--to", Instant.now().toString());
+        assertTrue(balances.matches("(?s).*\\ncarol,[^\\n]*,2.50,.*"), balances);
         try (RunningServer again = start(link, "groups.money.partitions=3")) {
             again.awaitReady();
             again.client().get("/v1/accounts/bank").expect(200);
@@ -75,6 +80,34 @@ class PackageIT {
         }
     }
 
+    private void importAndDemo(Path script, Client http) throws Exception {
+        String target = http.base().getAuthority();
+        Files.writeString(
+                directory.resolve("in.journal"), "2026-01-31 rent\n  alice  7.50 USD\n  bank\n");
+        Files.writeString(
+                directory.resolve("in.csv"),
+                "from;to;amount;currency;id\nalice;carol;2,50;USD;t-1\n");
+
+        run(script, "import", "--target", target, "in.journal");
+        run(script, "demo", "--target", target, "in.csv");
+
+        http.get("/v1/accounts/alice/balance").expect(200).has("/posted", "5.00");
+        assertTrue(run(script, "import", "--help").contains("Usage: windlass import"));
+    }
+
+    private String run(Path script, String... arguments) throws Exception {
+        return Packaged.run(installed(script, List.of(arguments)));
+    }
+
+    private ProcessBuilder installed(Path script, List<String> arguments) {
+        ProcessBuilder builder = new ProcessBuilder(script.toString());
+        builder.command().addAll(arguments);
+        builder.directory(directory.toFile()).environment().clear();
+        builder.environment().putAll(VARIABLES);
+        builder.environment().put("JAVA_HOME", directory.resolve("jre").toString());
+        return builder;
+    }
+
     /** The start script. */
     private static Path unpack(Path target) throws Exception {
         Path tar = Packaged.in(target).node();
@@ -83,13 +116,10 @@ class PackageIT {
     }
 
     private RunningServer start(Path script, String setting) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(script.toString());
+        ProcessBuilder builder = installed(script, List.of());
         for (String one : List.of("http.host=::1", "http.port=0", "binary.port=0", setting)) {
             builder.command().addAll(List.of("--set", one));
         }
-        builder.directory(directory.toFile()).environment().clear();
-        builder.environment().putAll(VARIABLES);
-        builder.environment().put("JAVA_HOME", directory.resolve("jre").toString());
         return new RunningServer(builder.start());
     }
 }
