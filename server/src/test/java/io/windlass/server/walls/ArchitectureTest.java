@@ -3,6 +3,11 @@ package io.windlass.server.walls;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import io.windlass.kernel.record.Message;
+import io.windlass.server.systems.Features;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -22,8 +27,38 @@ class ArchitectureTest {
 
     @TestFactory
     Stream<DynamicTest> everyLayerIsLookedAt() {
-        return Stream.of("base", "kernel", "features", "edge", "server")
+        return Stream.of("base", "kernel", "features", "edge", "metrics", "server")
                 .map(layer -> DynamicTest.dynamicTest(layer, () -> assertIsThere(layer)));
+    }
+
+    /** A message that its feature does not list could be logged, but never read again. */
+    @Test
+    void everyMessageOfASystemIsListedByItsFeature() {
+        Set<String> listed =
+                Features.all().stream()
+                        .flatMap(
+                                feature ->
+                                        Stream.concat(
+                                                feature.commands().stream(),
+                                                feature.events().stream()))
+                        .map(type -> type.name() + " " + type.number())
+                        .collect(Collectors.toSet());
+
+        List<String> declared =
+                WINDLASS.stream()
+                        .filter(Code.in(Code.ROOT + ".features", Code.ROOT + ".metrics"))
+                        .filter(type -> type.isAnnotatedWith(Message.class))
+                        .map(
+                                type ->
+                                        type.getSimpleName()
+                                                + " "
+                                                + type.getAnnotationOfType(Message.class).value())
+                        .toList();
+
+        assertFalse(declared.isEmpty());
+        Walls.assertNoBreach(
+                "a feature lists each of its messages",
+                declared.stream().filter(name -> !listed.contains(name)).toList());
     }
 
     @Test

@@ -33,7 +33,12 @@ final class Determinism {
         this.root = root;
         Predicate<JavaClass> exempt = Code.in(root + ".base.meter", root + ".kernel.ports");
         this.rules =
-                Code.in(root + ".base", root + ".kernel", root + ".features").and(exempt.negate());
+                Code.in(
+                                root + ".base",
+                                root + ".kernel",
+                                root + ".features",
+                                root + ".metrics.alertstore")
+                        .and(exempt.negate());
         this.raft = Code.in(root + ".kernel.raft");
     }
 

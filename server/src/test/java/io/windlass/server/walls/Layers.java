@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  *
  * <pre>
  *   server
- *   features | edge      perf sees all of them
+ *   features | metrics   perf sees all of them
+ *            | edge
  *   kernel
  *   base
  * </pre>
@@ -24,6 +25,26 @@ final class Layers {
     static final Set<String> FEATURE_EDGES =
             Set.of("hotel -> wallet", "hotel -> payment", "payment -> wallet");
 
+    /** The packages and types below the root of a system that other code may name. */
+    private static final Set<String> EXPORTED =
+            Set.of(
+                    // Payments and hotels order transfers, and hotels order payments.
+                    "features.wallet.orders",
+                    "features.payment.rules.PaymentOrder",
+                    "features.payment.state.PaymentOutcome",
+                    "features.payment.state.PaymentSettings",
+                    // The server configures metrics, and connects it with the log and the other
+                    // nodes.
+                    "metrics.alerting.Entries",
+                    "metrics.alerting.NotifierSettings",
+                    "metrics.alertstore.AlertsFeature",
+                    "metrics.ingest.KafkaSamples",
+                    "metrics.ingest.QueueSamples",
+                    "metrics.remote.ClusterPeers",
+                    "metrics.remote.RemoteOutputs",
+                    "metrics.remote.RemoteWriteTarget",
+                    "metrics.tsdb.SampleTopic");
+
     private final String root;
 
     Layers(String root) {
@@ -32,10 +53,11 @@ final class Layers {
 
     List<Wall> walls() {
         return List.of(
-                layer("base", "kernel", "features", "edge", "server", "perf"),
-                layer("kernel", "features", "edge", "server", "perf"),
-                layer("features", "edge", "server", "perf"),
-                layer("edge", "features", "server", "perf"),
+                layer("base", "kernel", "features", "edge", "metrics", "server", "perf"),
+                layer("kernel", "features", "edge", "metrics", "server", "perf"),
+                layer("features", "edge", "metrics", "server", "perf"),
+                layer("edge", "features", "metrics", "server", "perf"),
+                layer("metrics", "features", "server", "perf"),
                 layer("server", "perf"),
                 Wall.againstNaming(
                         "edge.client knows edge.binary and base alone",
@@ -50,7 +72,12 @@ final class Layers {
                         "features know only the features listed",
                         "a command on a channel, or a line in Layers.FEATURE_EDGES with a reason",
                         Code.in(root + ".features"),
-                        this::unlistedFeatures));
+                        this::unlistedFeatures),
+                Wall.perClass(
+                        "others name only the root of a system and what it exports",
+                        "a method of its root package, or a line in Layers.EXPORTED with a reason",
+                        type -> true,
+                        this::unexportedTypes));
     }
 
     private Wall layer(String layer, String... above) {
@@ -85,6 +112,26 @@ final class Layers {
         return type.getDirectDependenciesFromSelf().stream()
                 .filter(d -> isUnlisted(from, feature(d.getTargetClass())))
                 .map(d -> d.getDescription());
+    }
+
+    private Stream<String> unexportedTypes(JavaClass type) {
+        String own = Systems.of(belowRoot(type.getName()));
+        return type.getDirectDependenciesFromSelf().stream()
+                .filter(d -> isUnexported(own, d.getTargetClass().getBaseComponentType()))
+                .map(d -> d.getDescription());
+    }
+
+    private boolean isUnexported(String from, JavaClass target) {
+        String name = belowRoot(target.getName()).replace('$', '.');
+        String system = Systems.of(name);
+        return !system.isEmpty()
+                && !system.equals(from)
+                && !system.equals(belowRoot(target.getPackageName()))
+                && EXPORTED.stream().noneMatch(place -> Code.isWithin(name, place));
+    }
+
+    private String belowRoot(String name) {
+        return name.startsWith(root + ".") ? name.substring(root.length() + 1) : "";
     }
 
     private static boolean isUnlisted(String from, String to) {

@@ -14,7 +14,9 @@ record Style(String name, String instead, Function<List<Source>, Stream<String>>
 
     /** Every rule. */
     static List<Style> rules() {
-        return Stream.concat(TextStyle.rules().stream(), TreeStyle.rules().stream()).toList();
+        return Stream.of(TextStyle.rules(), TreeStyle.rules(), PackageStyle.rules())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Every place that breaks this rule, with the advice for fixing it; empty if there is none. */

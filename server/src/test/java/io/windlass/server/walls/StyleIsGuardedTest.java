@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that every style rule fails on a text that breaks it. */
@@ -30,6 +32,35 @@ class StyleIsGuardedTest {
                 "at most 20 imports in production code",
                 MAIN,
                 "import java.util.List;\n".repeat(21));
+    }
+
+    @Test
+    void importsFromTheSameSystemDoNotCount() {
+        String imports = "import io.windlass.features.wallet.ledger.Transfer;\n".repeat(21);
+
+        assertEquals(List.of(), broken(feature("wallet/saga/Sagas", imports)));
+        assertEquals(
+                List.of("at most 20 imports in production code"),
+                broken(feature("hotel/Hotels", imports)));
+    }
+
+    @Test
+    void aFullPackageIsFound() {
+        Source[] files =
+                IntStream.range(0, 61)
+                        .mapToObj(i -> feature("hotel/Type" + i, ""))
+                        .toArray(Source[]::new);
+
+        assertEquals(List.of("at most 60 files a package"), broken(files));
+        assertEquals(List.of(), broken(Arrays.copyOf(files, 60)));
+    }
+
+    @Test
+    void aNameMayComeAgainInAnotherSystemOnly() {
+        Source hold = feature("wallet/holds/Hold", "");
+
+        assertEquals(List.of(), broken(hold, feature("hotel/Hold", "")));
+        assertEquals(1, broken(hold, feature("wallet/api/Hold", "")).size());
     }
 
     @Test
@@ -103,13 +134,18 @@ class StyleIsGuardedTest {
         assertTrue(breach.contains("Bad.java:2  instead: one import for each name"), breach);
     }
 
+    private static Source feature(String name, String text) {
+        return new Source(
+                Path.of("features/src/main/java/io/windlass/features/" + name + ".java"), text);
+    }
+
     private static void assertBroken(String rule, Path path, String text) {
         assertEquals(List.of(rule), broken(new Source(path, text)));
     }
 
-    private static List<String> broken(Source source) {
+    private static List<String> broken(Source... sources) {
         return Style.rules().stream()
-                .filter(rule -> !rule.breaches(List.of(source)).isEmpty())
+                .filter(rule -> !rule.breaches(List.of(sources)).isEmpty())
                 .map(Style::name)
                 .toList();
     }

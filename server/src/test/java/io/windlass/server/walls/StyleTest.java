@@ -2,9 +2,7 @@ package io.windlass.server.walls;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -24,18 +22,6 @@ class StyleTest {
     @Test
     void everyPackageSaysWhyItExists() {
         Walls.assertNoBreach("every package has a page", PackagePages.missing(WINDLASS));
-    }
-
-    @Test
-    void noTwoTypesOfTheProductShareAName() {
-        Set<String> names = new HashSet<>();
-        List<String> repeated =
-                WINDLASS.stream()
-                        .filter(Source::isMain)
-                        .map(source -> source.path().getFileName().toString())
-                        .filter(name -> !name.equals("package-info.java") && !names.add(name))
-                        .toList();
-        Walls.assertNoBreach("each top-level type has a name of its own", repeated);
     }
 
     @Test

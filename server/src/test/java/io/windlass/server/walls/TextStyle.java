@@ -56,9 +56,11 @@ final class TextStyle {
         return line.length() > COLUMNS_MAX && !isImport(line);
     }
 
+    /** Imports from the same system do not count. */
     private static Stream<String> imports(Source source) {
+        String own = "import " + Code.ROOT + "." + Systems.of(source) + ".";
         return source.isMain()
-                ? source.places(TextStyle::isImport).skip(IMPORTS_MAX)
+                ? source.places(line -> isImport(line) && !line.startsWith(own)).skip(IMPORTS_MAX)
                 : Stream.empty();
     }
 

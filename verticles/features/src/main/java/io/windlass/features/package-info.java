@@ -1,2 +1,4 @@
-/** The systems Windlass offers, a flat package each; none of them knows the edge. */
+/**
+ * The systems whose state is on the log, a package each; none of them knows the edge.
+ */
 package io.windlass.features;

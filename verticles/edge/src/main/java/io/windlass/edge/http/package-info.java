@@ -3,12 +3,12 @@
  * pages.
  *
  * <pre>
- *   request -- RequestRouter --> Handler
- *                            |-- edge.endpoint   one request, one answer; lists of rows
- *                            |-- edge.batch      many commands, one answer
- *                            |-- edge.watch      rows and signals for connected clients
- *                            |-- edge.stream     requests over one WebSocket
- *                            \-- edge.pages      health, info, metrics, problems, the manual
+ *   request -- RequestRouter --> HttpHandler
+ *                                |-- endpoint one request, one answer; lists of rows
+ *                                |-- batch    many commands, one answer
+ *                                |-- push     rows and signals for connected clients
+ *                                |-- socket   requests over one WebSocket
+ *                                \-- pages    health, info, metrics, problems, the manual
  * </pre>
  *
  * <p>There is no middleware between the server and the handler. From the request to {@code

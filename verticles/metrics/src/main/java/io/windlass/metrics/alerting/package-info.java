@@ -2,7 +2,7 @@
  * Alerts: rules as Prometheus has them, and messages as Alertmanager sends them.
  *
  * <pre>
- *   features.alerts --- entries: rules, silences ..., and what was noted before
+ *   alertstore -------- entries: rules, silences ..., and what was noted before
  *        | RoundCall, to the leader, about once a second
  *   AlertRounds ---- Board       what the entries mean
  *        |----- Evaluation  rules over samples: which alerts are pending, firing, resolved

@@ -3,7 +3,7 @@
  * routing, reading bodies, writing responses and meters.
  *
  * <pre>
- *   request --PathTrie--> Handler --BodyCollector--> body ... reply or Problem --Responder--> answer
+ *   request --PathTrie--> HttpHandler --BodyCollector--> body ... reply --Responder--> answer
  *               \--> Refusals: no such path, or another method
  * </pre>
  *
