@@ -26,8 +26,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PushConnectionTest {
     private static final String HANDSHAKE =
-            "GET / HTTP/1.1\r\nHost: x\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
-                    + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n";
+            """
+            GET / HTTP/1.1
+            Host: x
+            Upgrade: websocket
+            Connection: Upgrade
+            Sec-WebSocket-Version: 13
+            Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==
+
+            """
+                    .replace("\n", "\r\n");
 
     private final Vertx vertx = Vertx.vertx();
     private final HttpSettings settings = HttpSettings.of("127.0.0.1", 0);
