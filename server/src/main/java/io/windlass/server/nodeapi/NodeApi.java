@@ -5,6 +5,7 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
@@ -62,20 +63,12 @@ public final class NodeApi {
             options.putHeader("Authorization", "Bearer " + key);
         }
         return client.request(options)
-                .compose(
-                        request ->
-                                request.send(body)
-                                        .compose(
-                                                response ->
-                                                        response.body()
-                                                                .map(
-                                                                        all ->
-                                                                                new Response(
-                                                                                        response
-                                                                                                .statusCode(),
-                                                                                        response
-                                                                                                .headers(),
-                                                                                        all))));
+                .compose(request -> request.send(body).compose(NodeApi::read));
+    }
+
+    private static Future<Response> read(HttpClientResponse response) {
+        return response.body()
+                .map(all -> new Response(response.statusCode(), response.headers(), all));
     }
 
     /** Sends a request and waits for its response. */

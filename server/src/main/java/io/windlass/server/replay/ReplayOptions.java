@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 record ReplayOptions(Path data, Optional<Instant> to, boolean diff, boolean verify, int tenant) {
     static final String USAGE =
             CommandNames.in(
-                    "usage: scripts/replay [--data DIR] [--verify | --diff | --to TIME [--tenant N]],"
+                    "usage: scripts/replay [--data DIR] [--verify | --diff | --to TIME"
+                            + " [--tenant N]],"
                             + " with a TIME such as 2026-11-22T09:00:00Z");
 
     private static final Instant NEVER = Instant.ofEpochSecond(Long.MAX_VALUE / 1_000_000_000);

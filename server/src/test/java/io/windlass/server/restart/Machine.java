@@ -297,7 +297,7 @@ public final class Machine implements PartitionObserver {
     /** Keeps only the first feature's table, since these tests call no other feature. */
     @Override
     public void published(SharedTable table) {
-        if (table.getClass().getPackage().equals(features.get(0).getClass().getPackage())) {
+        if (table.getClass().getName().startsWith(features.get(0).getClass().getPackageName())) {
             shared = table;
         }
     }

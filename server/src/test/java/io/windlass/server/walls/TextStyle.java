@@ -56,9 +56,12 @@ final class TextStyle {
         return line.length() > COLUMNS_MAX && !isImport(line);
     }
 
-    /** Imports from the same system do not count. */
+    /** Imports within a system, the server or perf do not count. */
     private static Stream<String> imports(Source source) {
-        String own = "import " + Code.ROOT + "." + Systems.of(source) + ".";
+        String module = source.path().getName(0).toString();
+        String part =
+                module.equals("server") || module.equals("perf") ? module : Systems.of(source);
+        String own = "import " + Code.ROOT + "." + part + ".";
         return source.isMain()
                 ? source.places(line -> isImport(line) && !line.startsWith(own)).skip(IMPORTS_MAX)
                 : Stream.empty();

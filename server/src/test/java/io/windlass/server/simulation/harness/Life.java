@@ -260,7 +260,7 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
     /** Simulated clients call only the wallet. */
     @Override
     public void published(SharedTable table) {
-        if (table.getClass().getPackage().equals(WalletFeature.class.getPackage())) {
+        if (table.getClass().getName().startsWith(WalletFeature.class.getPackageName())) {
             shared = Optional.of(table);
         }
     }

@@ -1,7 +1,7 @@
 package io.windlass.edge.http;
 
-import io.windlass.edge.http.batch.BatchHandler;
 import io.windlass.edge.http.batch.HeavyWork;
+import io.windlass.edge.http.batch.HttpBatchHandler;
 import io.windlass.edge.http.connection.Connections;
 import io.windlass.edge.http.endpoint.EndpointHandler;
 import io.windlass.edge.http.handler.HttpHandler;
@@ -53,7 +53,7 @@ record FeatureHandlers(
         }
         int body = Math.max(bodyBytesMax, endpoint.bodyBytes());
         return endpoint.verb() instanceof Verb.Batch<S> batch
-                ? BatchHandler.of(feature, endpoint, batch, service, shared, heavy)
+                ? HttpBatchHandler.of(feature, endpoint, batch, service, shared, heavy)
                 : EndpointHandler.of(feature, endpoint, service, shared, body);
     }
 }

@@ -51,7 +51,7 @@ class ClockSkewLogTest {
                 lines());
         b.clockAhead(0);
         turn(100);
-        assertEquals("the clock of node b is right again", lines().get(1));
+        assertEquals("the clock of node b is in sync again", lines().get(1));
         // a clock that is wrong for a moment is no news
         b.clockAhead(2 * SECOND);
         turn(10);

@@ -199,7 +199,7 @@ public final class WalletFeature implements ChannelFeature<Wallets> {
 
     @Override
     public SharedTable shared(Wallets committed) {
-        return committed.shared();
+        return Catalog.of(committed);
     }
 
     /** Changes of currencies only: channels bring the stripes. */

@@ -206,10 +206,11 @@ public final class PartitionedWallet {
         Plan.Step<Wallets> first = intent.spread().get().apply(1).begin(PARTITIONS);
         return Plans.run(
                 first,
-                group.partitions(),
-                () -> {
-                    group.partitions().forEach(LiveRun::commitAll);
+                group,
+                routed -> {
+                    Answer answer = submit(routed);
                     carryAll();
+                    return answer;
                 });
     }
 

@@ -1,7 +1,10 @@
 package io.windlass.base.csv;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** Tells UTF-16, with or without a byte order mark, from other encodings. */
 public final class TextEncoding {
@@ -31,5 +34,24 @@ public final class TextEncoding {
             zeros += bytes[i] == 0 ? 1 : 0;
         }
         return zeros;
+    }
+
+    /**
+     * Decodes a whole file without its byte order marks; with {@code otherwise} unless it is UTF-16
+     * or UTF-8.
+     */
+    public static String decode(byte[] bytes, Charset otherwise) {
+        Charset charset = guess(Arrays.copyOf(bytes, Math.min(bytes.length, BEGINNING_BYTES)));
+        boolean isOther = charset.equals(StandardCharsets.UTF_8) && !isUtf8(bytes);
+        return new String(bytes, isOther ? otherwise : charset).replace("\uFEFF", "");
+    }
+
+    private static boolean isUtf8(byte[] bytes) {
+        try {
+            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
+            return true;
+        } catch (CharacterCodingException notUtf8) {
+            return false;
+        }
     }
 }

@@ -20,12 +20,12 @@ final class BatchExchange implements BodyCollector.Receiver {
     /** The approximate size of one result. */
     private static final int RESULT_BYTES = 128;
 
-    private final BatchHandler<?> handler;
+    private final HttpBatchHandler<?> handler;
     private final HttpServerRequest request;
     private final long startNanos;
     private Optional<BatchContext> context = Optional.empty();
 
-    BatchExchange(BatchHandler<?> handler, HttpServerRequest request, long startNanos) {
+    BatchExchange(HttpBatchHandler<?> handler, HttpServerRequest request, long startNanos) {
         this.handler = handler;
         this.request = request;
         this.startNanos = startNanos;

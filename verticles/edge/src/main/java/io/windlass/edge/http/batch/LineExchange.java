@@ -71,7 +71,7 @@ final class LineExchange implements LineSplitter.Receiver {
     }
 
     LineExchange(
-            BatchHandler<?> handler,
+            HttpBatchHandler<?> handler,
             HttpServerRequest request,
             BatchContext context,
             long startNanos) {

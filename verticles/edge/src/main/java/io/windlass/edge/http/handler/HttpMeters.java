@@ -78,7 +78,8 @@ public final class HttpMeters {
                         Optional.of(
                                 AnswerTimes.timer("windlass.http.latency")
                                         .description(
-                                                "Latency from the request headers to the last byte written")
+                                                "Latency from the request headers to the last"
+                                                        + " byte written")
                                         .tag("endpoint", endpoint)
                                         .register(registry));
             }

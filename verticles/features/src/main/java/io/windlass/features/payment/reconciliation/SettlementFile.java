@@ -9,12 +9,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +61,7 @@ record SettlementFile(List<Line> lines, String trouble) {
     }
 
     static SettlementFile read(byte[] bytes) {
-        String text = decode(bytes);
+        String text = TextEncoding.decode(bytes, Charset.forName("windows-1252"));
         CsvFile csv =
                 new CsvFile(
                         () -> new BufferedReader(new StringReader(text)), CsvFile.Quotes.LENIENT);
@@ -78,8 +74,10 @@ record SettlementFile(List<Line> lines, String trouble) {
                     List.of(),
                     header(csv, SettlementColumns::lacksMetadata).isPresent()
                             ? "Stripe's report has no payment ids: export it with the columns"
-                                    + " payment_metadata[payment_id] and refund_metadata[refund_id]"
-                            : "the file has no heading with a reference and an amount: send it as CSV");
+                                    + " payment_metadata[payment_id]"
+                                    + " and refund_metadata[refund_id]"
+                            : "the file has no heading with a reference and an amount: send it"
+                                    + " as CSV");
         } catch (IOException | UncheckedIOException unreadable) {
             return new SettlementFile(List.of(), "the file is not CSV: " + unreadable.getMessage());
         }
@@ -138,24 +136,5 @@ record SettlementFile(List<Line> lines, String trouble) {
         return digits.isEmpty() || part.length() > scale || digits.length() > DIGITS_MAX
                 ? Optional.empty()
                 : Optional.of(Long.parseLong(digits));
-    }
-
-    /** Text that is neither UTF-16 nor UTF-8 is in the code page of western spreadsheets. */
-    private static String decode(byte[] bytes) {
-        Charset charset =
-                TextEncoding.guess(
-                        Arrays.copyOf(bytes, Math.min(bytes.length, TextEncoding.BEGINNING_BYTES)));
-        boolean isCodePage = charset.equals(StandardCharsets.UTF_8) && !isUtf8(bytes);
-        return new String(bytes, isCodePage ? Charset.forName("windows-1252") : charset)
-                .replace("\uFEFF", "");
-    }
-
-    private static boolean isUtf8(byte[] bytes) {
-        try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-            return true;
-        } catch (CharacterCodingException notUtf8) {
-            return false;
-        }
     }
 }

@@ -17,7 +17,8 @@ public record PollRequest(
                 List<String> topics,
         @Property(
                         value =
-                                "The maximum number of messages; fewer are returned if they are large.",
+                                "The maximum number of messages; fewer are returned if they are"
+                                        + " large.",
                         example = "100",
                         min = 1,
                         max = 1_000,

@@ -39,7 +39,8 @@ public final class ReadLetters implements Question<Topics> {
             Topic.Id topic,
             @Property(
                             value =
-                                    "The maximum number of messages; fewer are returned if they are large.",
+                                    "The maximum number of messages; fewer are returned if they"
+                                            + " are large.",
                             example = "20",
                             min = 1,
                             max = 100,

@@ -30,7 +30,8 @@ public record ReadRequest(
         @Property(value = "Only messages with this key.", example = "anna") Optional<String> key,
         @Property(
                         value =
-                                "The maximum number of messages; fewer are returned if they are large.",
+                                "The maximum number of messages; fewer are returned if they are"
+                                        + " large.",
                         example = "100",
                         min = 1,
                         max = 1_000,

@@ -43,7 +43,8 @@ public record Topic(Id id, int number, Terms terms) implements RecordDocument {
     public record Terms(
             @Property(
                             value =
-                                    "The number of partitions. Increasing it changes the partition of keys.",
+                                    "The number of partitions. Increasing it changes the"
+                                            + " partition of keys.",
                             example = "4",
                             min = 1,
                             max = PARTITIONS_MAX)
@@ -51,7 +52,8 @@ public record Topic(Id id, int number, Terms terms) implements RecordDocument {
             Retention retention,
             @Property(
                             value =
-                                    "The maximum number of deliveries before a message is dead-lettered.",
+                                    "The maximum number of deliveries before a message is"
+                                            + " dead-lettered.",
                             example = "5",
                             min = 1,
                             max = DELIVERIES_MAX)

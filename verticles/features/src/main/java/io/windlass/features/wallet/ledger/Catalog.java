@@ -5,6 +5,7 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.field.Read;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +35,13 @@ public record Catalog(long number, Map<String, Currency> byCode, Set<Id128> stri
     /** The number of changes of the currencies in a version. */
     public static long currencyChanges(long number) {
         return number >>> Integer.SIZE;
+    }
+
+    /** The catalog of a partition's rows. */
+    public static Catalog of(Wallets state) {
+        Map<String, Currency> byCode = new HashMap<>();
+        state.allCurrencies().forEach(row -> byCode.put(row.code(), row));
+        return new Catalog(state.catalogNumber(), byCode, state.stripes().names());
     }
 
     public static Catalog of(Request request) {

@@ -18,9 +18,7 @@ import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -260,12 +258,6 @@ public abstract class Wallets implements ChannelState {
 
     public String nameOf(Currency currency) {
         return text(currency.nameReference());
-    }
-
-    public Catalog shared() {
-        Map<String, Currency> byCode = new HashMap<>();
-        allCurrencies().forEach(row -> byCode.put(row.code(), row));
-        return new Catalog(catalogNumber(), byCode, stripes.names());
     }
 
     public long catalogNumber() {

@@ -40,7 +40,7 @@ class RangeRemovalTest {
         assertEquals("scores-changed-meanwhile {}", JsonText.of(refusal));
 
         // and the next try takes the other one
-        Answer answer = Plans.run(removal.then().apply(refusal), List.of(live), () -> {});
+        Answer answer = Plans.run(partitions -> removal.then().apply(refusal), List.of(live));
         assertEquals("DONE {\"member\":\"u5\",\"score\":5}", JsonText.of(answer));
         assertEquals(found, GuardedChange.read(new Source(bytes(found))));
     }

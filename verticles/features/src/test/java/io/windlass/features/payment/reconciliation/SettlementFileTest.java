@@ -105,7 +105,8 @@ class SettlementFileTest {
     @Test
     void rowsAreNumberedAsInASpreadsheetAndStrayQuotesAreText() {
         String text =
-                "reference,amount,note\n\np-1,1.00,\"a\n\n\n\n\n\n\nb\"\n\"p\"-2,2.00,5\" disk\np-3,3.00,\"open";
+                "reference,amount,note\n\np-1,1.00,\"a\n\n\n\n\n\n\nb\"\n\"p\"-2,2.00,5\""
+                        + " disk\np-3,3.00,\"open";
 
         SettlementFile file = SettlementFile.read(text.getBytes(StandardCharsets.UTF_8));
 

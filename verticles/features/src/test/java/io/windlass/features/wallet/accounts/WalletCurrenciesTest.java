@@ -20,7 +20,7 @@ class WalletCurrenciesTest {
 
     @Test
     void firstEditionIsKnownFromTheStart() {
-        Catalog currencies = wallet.state().shared();
+        Catalog currencies = Catalog.of(wallet.state());
         assertEquals(164, currencies.byCode().size());
         assertScale("USD", 2);
         assertScale("KRW", 0);
@@ -37,7 +37,7 @@ class WalletCurrenciesTest {
     }
 
     private void assertScale(String code, int scale) {
-        assertEquals(scale, wallet.state().shared().find(code).orElseThrow().scale(), code);
+        assertEquals(scale, Catalog.of(wallet.state()).find(code).orElseThrow().scale(), code);
     }
 
     @Test
@@ -56,7 +56,7 @@ class WalletCurrenciesTest {
         assertTrue(register("USD", 2, "US Dollar").startsWith("DONE"));
         assertEquals("invalid-field scale", register("OTHER", 10, "x"));
         assertEquals("invalid-field code", register("X", 1, "x"));
-        assertEquals(Catalog.number(2, 0), wallet.state().shared().number());
+        assertEquals(Catalog.number(2, 0), Catalog.of(wallet.state()).number());
     }
 
     @Test
@@ -82,7 +82,7 @@ class WalletCurrenciesTest {
             feature.sharedChanges(wallet.state(), after).forEach(other::submit);
         }
         other.commitAll();
-        assertEquals(wallet.state().shared(), other.decided().shared());
+        assertEquals(Catalog.of(wallet.state()), Catalog.of(other.decided()));
         assertEquals(wallet.live().tables().digest(), other.tables().digest());
         assertEquals(List.of(), feature.sharedChanges(wallet.state(), Catalog.number(3, 0)));
     }

@@ -2,9 +2,11 @@ package io.windlass.kernel.feature.contract;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Question;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Runs plans in a test: commands commit at once, and nothing waits. */
 public final class Plans {
@@ -12,33 +14,27 @@ public final class Plans {
 
     /** The answer of a plan in a group of partitions. */
     public static <S> Answer run(Plan<S> plan, List<LiveRun<S>> partitions) {
-        return run(plan.begin(partitions.size()), partitions, () -> {});
+        CalledGroup<S> group = new CalledGroup<>(partitions.get(0).feature(), partitions);
+        return run(plan.begin(partitions.size()), group, group::submit);
     }
 
-    /**
-     * The answer of a plan from {@code first} on; {@code afterCommand} runs after each routed
-     * command.
-     */
+    /** The answer of a plan from {@code first} on; {@code execute} submits its routed commands. */
     public static <S> Answer run(
-            Plan.Step<S> first, List<LiveRun<S>> partitions, Runnable afterCommand) {
+            Plan.Step<S> first, CalledGroup<S> group, Function<Verb.Intent<S>, Answer> execute) {
         Plan.Step<S> step = first;
         while (!(step instanceof Plan.Done<S>)) {
-            boolean isRouted = step instanceof Plan.Execute<S>;
-            step = next(step, partitions);
-            if (isRouted) {
-                afterCommand.run();
-            }
+            step =
+                    step instanceof Plan.Execute<S> routed
+                            ? routed.then().apply(execute.apply(routed.intent()))
+                            : next(step, group);
         }
         return ((Plan.Done<S>) step).answer();
     }
 
-    private static <S> Plan.Step<S> next(Plan.Step<S> step, List<LiveRun<S>> partitions) {
-        CalledGroup<S> group = new CalledGroup<>(partitions.get(0).feature(), partitions);
+    private static <S> Plan.Step<S> next(Plan.Step<S> step, CalledGroup<S> group) {
+        List<LiveRun<S>> partitions = group.partitions();
         if (step instanceof Plan.Query<S> query) {
             return query.then().apply(group.ask(query.asking()));
-        }
-        if (step instanceof Plan.Execute<S> execute) {
-            return execute.then().apply(group.submit(execute.intent()));
         }
         if (step instanceof Plan.Retry<S> retry) {
             return new Plan.Done<>(retry.otherwise());

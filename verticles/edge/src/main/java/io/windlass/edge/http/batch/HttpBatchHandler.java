@@ -27,7 +27,7 @@ import java.util.Optional;
  * @param body the body size limit
  * @param heavy parses and renders large batches off the event loop
  */
-public record BatchHandler<S>(
+public record HttpBatchHandler<S>(
         BatchEndpoint<S> batch,
         Access access,
         Gate gate,
@@ -37,14 +37,14 @@ public record BatchHandler<S>(
         implements HttpHandler {
 
     /** Creates the handler for a batch endpoint. */
-    public static <S> BatchHandler<S> of(
+    public static <S> HttpBatchHandler<S> of(
             Feature<S> feature,
             Endpoint<S> endpoint,
             Verb.Batch<S> verb,
             Service service,
             SharedHttp shared,
             HeavyWork heavy) {
-        return new BatchHandler<>(
+        return new HttpBatchHandler<>(
                 BatchEndpoint.of(feature, endpoint, verb, service),
                 endpoint.access(),
                 new Gate(shared.callers()),
