@@ -32,8 +32,8 @@ class QueueMutantsTest {
                             "messages of one request are taken for each other",
                             new SourceMutant(
                                     QUEUE + "topics/Sent.java",
-                                    "new Place(put.offset, moment.sequence(), part,",
-                                    "new Place(put.offset, moment.sequence(), 0,"),
+                                    "put.offset, moment.sequence(), part,",
+                                    "put.offset, moment.sequence(), 0,"),
                             "doubled"),
                     new Planted(
                             "a reader knows only what had come when it began to read",
