@@ -14,6 +14,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import picocli.CommandLine.ParameterException;
 
 /**
  * The program of {@code scripts/demo}.
@@ -41,14 +42,14 @@ public final class Demo {
     /** Runs and returns the exit code. */
     int run(List<String> arguments) {
         if (arguments.contains("--help")) {
-            out.print(DemoOptions.USAGE);
+            new DemoOptions().parser().usage(out);
             return 0;
         }
         try {
             return run(DemoOptions.of(arguments));
-        } catch (DemoOptions.WrongArguments e) {
+        } catch (ParameterException e) {
             err.println(e.getMessage());
-            err.print(DemoOptions.USAGE);
+            e.getCommandLine().usage(err);
             return WRONG_ARGUMENTS;
         } catch (IOException e) {
             err.println("demo: " + e.getMessage());
@@ -60,13 +61,13 @@ public final class Demo {
     }
 
     private int run(DemoOptions options) throws IOException, InterruptedException {
-        if (options.out().isPresent() && options.sample()) {
-            Sample.write(options.out().get(), options.seed(), options.lines());
-            err.println("wrote " + options.lines() + " lines to " + options.out().get());
+        if (options.out.isPresent() && options.sample) {
+            Sample.write(options.out.get(), options.seed, options.lines);
+            err.println("wrote " + options.lines + " lines to " + options.out.get());
             return 0;
         }
-        if (!options.sample()) {
-            Path file = options.file().orElseThrow();
+        if (!options.sample) {
+            Path file = options.file.orElseThrow();
             if (!Files.isReadable(file)) {
                 throw new IOException("cannot read " + file);
             }
@@ -74,7 +75,7 @@ public final class Demo {
         }
         Path file = Files.createTempFile("windlass-demo", ".csv");
         try {
-            Sample.write(file, options.seed(), options.lines());
+            Sample.write(file, options.seed, options.lines);
             return options.target().isPresent()
                     ? post(options, file, options.target().get())
                     : postToOwnNode(options, file);
@@ -100,7 +101,7 @@ public final class Demo {
             get(node, address, "/health/ready");
             boolean terminal = Boolean.getBoolean(TERMINAL);
             DemoRun run = new DemoRun(vertx, node, err, terminal);
-            DemoRun.Result result = run.run(file, format, options.externals());
+            DemoRun.Result result = run.run(file, format, options.externals);
             DemoSummary report = new DemoSummary(out);
             report.print(result);
             if (format.hasTimes()) {
