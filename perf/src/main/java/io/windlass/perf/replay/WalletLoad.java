@@ -3,15 +3,13 @@ package io.windlass.perf.replay;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.perf.stage.FieldValues;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
@@ -81,7 +79,8 @@ final class WalletLoad<S> {
             Partition partition, Endpoint<S> endpoint, Fields fields, int first, int size) {
         Verb.Submit<S> submit = (Verb.Submit<S>) endpoint.verb();
         for (int i = first; i < first + size; i++) {
-            Request request = new MapRequest(fields.of(i), target.shared());
+            Request request =
+                    FieldValues.of(endpoint.fields(), fields.of(i), Map.of(), target.shared());
             Read<Verb.Intent<S>> read = submit.reader().read(request);
             Verb.Intent<S> intent = ((Read.Good<Verb.Intent<S>>) read).value();
             partition.submit(feature, intent.command(), this::answered);
@@ -93,36 +92,5 @@ final class WalletLoad<S> {
             throw new IllegalStateException("the load was refused: " + unavailable);
         }
         room.release();
-    }
-
-    /** A request that parses its fields on demand. */
-    private record MapRequest(Map<String, Object> raw, SharedTable table) implements Request {
-        @Override
-        public int tenant() {
-            return 0;
-        }
-
-        @Override
-        public long timeNanos() {
-            return 0;
-        }
-
-        @Override
-        public <T> T get(Field<T> field) {
-            return find(field).orElseThrow();
-        }
-
-        @Override
-        public <T> Optional<T> find(Field<T> field) {
-            Object value = raw.get(field.name());
-            return value == null
-                    ? Optional.empty()
-                    : Optional.of(((Read.Good<T>) field.read(value)).value());
-        }
-
-        @Override
-        public <T extends SharedTable> T shared(Class<T> type) {
-            return type.cast(table);
-        }
     }
 }

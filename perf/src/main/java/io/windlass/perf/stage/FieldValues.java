@@ -10,18 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A request made of the values of its fields. */
-record FieldValues(Map<Field<?>, Object> values, SharedTable shared) implements Request {
-    static FieldValues of(
+public record FieldValues(Map<Field<?>, Object> values, SharedTable shared) implements Request {
+    public static FieldValues of(
             List<Field<?>> fields,
             Map<String, Object> members,
             Map<String, String> inPath,
             SharedTable shared) {
         Map<Field<?>, Object> values = new HashMap<>();
         for (Field<?> field : fields) {
-            Object raw =
-                    field.place() == Field.Place.PATH
-                            ? inPath.get(field.name())
-                            : members.get(field.name());
+            Object raw = members.getOrDefault(field.name(), inPath.get(field.name()));
             if (raw != null) {
                 values.put(field, ((Read.Good<?>) field.read(raw)).value());
             }

@@ -12,14 +12,4 @@ import java.util.Optional;
 public record Hints(Optional<Charset> encoding, Optional<Character> decimal) {
     /** No hints: everything is detected from the file. */
     public static final Hints NONE = new Hints(Optional.empty(), Optional.empty());
-
-    /** A copy with this encoding. */
-    public Hints withEncoding(Charset name) {
-        return new Hints(Optional.of(name), decimal);
-    }
-
-    /** A copy with this decimal mark. */
-    public Hints withDecimal(char mark) {
-        return new Hints(encoding, Optional.of(mark));
-    }
 }

@@ -107,7 +107,7 @@ class PaymentFileTest {
         String message = refusal(text, western, Hints.NONE);
         assertTrue(message.startsWith("line 2: the text is not UTF-8"), message);
         assertTrue(message.contains("--encoding windows-1252"), message);
-        assertEquals(BOTH, read(text, western, Hints.NONE.withEncoding(western)));
+        assertEquals(BOTH, read(text, western, new Hints(Optional.of(western), Optional.empty())));
     }
 
     @Test
@@ -116,7 +116,9 @@ class PaymentFileTest {
         String message = refusal(text, StandardCharsets.UTF_8, Hints.NONE);
         assertTrue(message.startsWith("line 2: the amount 1.250 may be thousands"), message);
         List<String> thousands = List.of("bank>alice 1250 EUR p-1");
-        assertEquals(thousands, read(text, StandardCharsets.UTF_8, Hints.NONE.withDecimal(',')));
+        assertEquals(
+                thousands,
+                read(text, StandardCharsets.UTF_8, new Hints(Optional.empty(), Optional.of(','))));
     }
 
     @Test
@@ -132,7 +134,7 @@ class PaymentFileTest {
         String message = refusal(text, StandardCharsets.UTF_8, Hints.NONE);
         assertTrue(message.startsWith("lines 2 and 1 have different decimal marks"), message);
         assertTrue(
-                refusal(text, StandardCharsets.UTF_8, Hints.NONE.withDecimal('.'))
+                refusal(text, StandardCharsets.UTF_8, new Hints(Optional.empty(), Optional.of('.')))
                         .startsWith("line 1: the decimal mark is not ."));
     }
 

@@ -30,29 +30,21 @@ final class FriendsFields {
 
     static final Field<String> USER = Field.body("user", NAME, "u1");
     static final Field<Long> MILES =
-            optionalQuery("miles", new Scaled(MILES_PLACES, 0, MILES_MAX).inQuery(), "5");
+            Field.optionalQuery("miles", new Scaled(MILES_PLACES, 0, MILES_MAX).inQuery(), "5");
     static final Field<List<LocationReport>> LOCATIONS =
             Field.body(
                     "locations",
                     FieldTypes.list(LocationReport.TYPE, REPORTS_MAX),
                     "[{\"user\":\"u1\",\"latitude\":37.5,\"longitude\":127.1}]");
-    static final Field<Long> FROM = optionalQuery("from", new MomentType(), "2026-11-22T09:00:00Z");
-    static final Field<Long> TO = optionalQuery("to", new MomentType(), "2026-11-23T09:00:00Z");
+    static final Field<Long> FROM =
+            Field.optionalQuery("from", new MomentType(), "2026-11-22T09:00:00Z");
+    static final Field<Long> TO =
+            Field.optionalQuery("to", new MomentType(), "2026-11-23T09:00:00Z");
 
     private FriendsFields() {}
 
     /** Converts thousandths of a mile to metres. */
     static double metres(long miles) {
         return miles * METRES_PER_MILE / 1_000;
-    }
-
-    private static <T> Field<T> optionalQuery(String name, FieldType<T> type, String example) {
-        return new Field<>(
-                name,
-                Field.Place.QUERY,
-                Field.Presence.OPTIONAL,
-                type,
-                example,
-                FieldType.INVALID_FIELD);
     }
 }

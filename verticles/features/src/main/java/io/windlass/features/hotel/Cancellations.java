@@ -29,13 +29,8 @@ final class Cancellations {
     private static final Field<String> REASON =
             Field.optional("reason", FieldTypes.words(REASON_MAX), "ill");
     private static final Field<String> DRY_RUN =
-            new Field<>(
-                    "dry_run",
-                    Field.Place.QUERY,
-                    Field.Presence.OPTIONAL,
-                    FieldTypes.choice(List.of("true", "false"), word -> word),
-                    "true",
-                    FieldType.INVALID_FIELD);
+            Field.optionalQuery(
+                    "dry_run", FieldTypes.choice(List.of("true", "false"), word -> word), "true");
 
     static final Endpoint<Hotels> ENDPOINT =
             new Endpoint<>(

@@ -22,4 +22,9 @@ public interface Request {
 
     /** The newest committed shared table of this type that the edge knows. */
     <T extends SharedTable> T shared(Class<T> type);
+
+    /** The value of a field of small whole numbers, or {@code usual} if the request omits it. */
+    default int number(Field<Long> field, int usual) {
+        return find(field).map(Math::toIntExact).orElse(usual);
+    }
 }

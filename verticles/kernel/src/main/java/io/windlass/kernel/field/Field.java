@@ -51,6 +51,12 @@ public record Field<T>(
         return required(name, Place.QUERY, type, example);
     }
 
+    /** An optional parameter of the query. */
+    public static <T> Field<T> optionalQuery(String name, FieldType<T> type, String example) {
+        return new Field<>(
+                name, Place.QUERY, Presence.OPTIONAL, type, example, FieldType.INVALID_FIELD);
+    }
+
     /** A required field of the body. */
     public static <T> Field<T> body(String name, FieldType<T> type, String example) {
         return required(name, Place.BODY, type, example);

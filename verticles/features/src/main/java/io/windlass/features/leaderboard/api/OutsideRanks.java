@@ -58,8 +58,8 @@ final class OutsideRanks {
     }
 
     static Finding<Leaderboards> top(Asked asked) {
-        int limit = LeaderboardFields.number(asked.request, LeaderboardFields.LIMIT, 100);
-        int from = LeaderboardFields.number(asked.request, LeaderboardFields.CURSOR, 0);
+        int limit = asked.request.number(LeaderboardFields.LIMIT, 100);
+        int from = asked.request.number(LeaderboardFields.CURSOR, 0);
         Header header = asked.header;
         return later(
                 onRead -> asked.sets.read(asked.request.tenant(), asked.set, from, limit, onRead),
@@ -84,7 +84,7 @@ final class OutsideRanks {
 
     static Finding<Leaderboards> around(Asked asked) {
         String user = asked.request.get(LeaderboardFields.USER_PATH);
-        int each = LeaderboardFields.number(asked.request, LeaderboardFields.SIDE, 4);
+        int each = asked.request.number(LeaderboardFields.SIDE, 4);
         return ofUser(
                 onRead -> asked.around(user, each, onRead),
                 entries -> out -> out.list("entries", LeaderboardDocuments.entries(entries)));
@@ -93,8 +93,8 @@ final class OutsideRanks {
     /** A user without a score gets the top entries but no neighbours. */
     static Finding<Leaderboards> view(Asked asked) {
         Request request = asked.request;
-        int top = LeaderboardFields.number(request, LeaderboardFields.TOP, 10);
-        int each = LeaderboardFields.number(request, LeaderboardFields.AROUND, 4);
+        int top = request.number(LeaderboardFields.TOP, 10);
+        int each = request.number(LeaderboardFields.AROUND, 4);
         Optional<String> user = request.find(LeaderboardFields.USER_QUERY);
         return new Finding.Later<>(
                 onAnswer ->

@@ -232,7 +232,7 @@ public final class RankEndpoints {
     }
 
     private static Answer seasons(Request request, Leaderboards state, Leaderboard leaderboard) {
-        int limit = LeaderboardFields.number(request, LeaderboardFields.LIMIT, 100);
+        int limit = request.number(LeaderboardFields.LIMIT, 100);
         List<Document> seasons =
                 state.seasons(leaderboard, limit).stream()
                         .map(
@@ -244,8 +244,8 @@ public final class RankEndpoints {
     }
 
     private static Answer top(Request request, Leaderboards state, Leaderboard leaderboard) {
-        int limit = LeaderboardFields.number(request, LeaderboardFields.LIMIT, 100);
-        int from = LeaderboardFields.number(request, LeaderboardFields.CURSOR, 0);
+        int limit = request.number(LeaderboardFields.LIMIT, 100);
+        int from = request.number(LeaderboardFields.CURSOR, 0);
         Header header = Header.of(state, leaderboard);
         List<Entry> entries = state.view().read(leaderboard, from, limit);
         int next = from + entries.size();
@@ -273,18 +273,14 @@ public final class RankEndpoints {
                         .around(
                                 leaderboard,
                                 place.getAsInt(),
-                                LeaderboardFields.number(request, LeaderboardFields.SIDE, 4));
+                                request.number(LeaderboardFields.SIDE, 4));
         return Answer.done(out -> out.list("entries", LeaderboardDocuments.entries(entries)));
     }
 
     /** A user without a score gets the top entries but no neighbours. */
     private static Answer view(Request request, Leaderboards state, Leaderboard leaderboard) {
         List<Entry> top =
-                state.view()
-                        .read(
-                                leaderboard,
-                                0,
-                                LeaderboardFields.number(request, LeaderboardFields.TOP, 10));
+                state.view().read(leaderboard, 0, request.number(LeaderboardFields.TOP, 10));
         OptionalInt place = place(request, LeaderboardFields.USER_QUERY, state, leaderboard);
         List<Entry> around =
                 place.isEmpty()
@@ -293,8 +289,7 @@ public final class RankEndpoints {
                                 .around(
                                         leaderboard,
                                         place.getAsInt(),
-                                        LeaderboardFields.number(
-                                                request, LeaderboardFields.AROUND, 4));
+                                        request.number(LeaderboardFields.AROUND, 4));
         return Answer.done(LeaderboardDocuments.view(Header.of(state, leaderboard), top, around));
     }
 

@@ -31,7 +31,7 @@ final class RevocationTrail implements Verb.Gathering<Leaderboards> {
     RevocationTrail(Request request) {
         this.request = request;
         this.from = request.find(LeaderboardFields.CURSOR).orElse(0L);
-        this.limit = request.find(LeaderboardFields.LIMIT).map(Math::toIntExact).orElse(100);
+        this.limit = request.number(LeaderboardFields.LIMIT, 100);
     }
 
     /** The query for a single-partition leaderboard, which returns the finished page. */

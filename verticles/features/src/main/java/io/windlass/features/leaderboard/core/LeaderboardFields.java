@@ -1,7 +1,6 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
@@ -47,7 +46,8 @@ public final class LeaderboardFields {
                             List.of(false, true), isOutside -> isOutside ? "redis" : "embedded"),
                     "embedded");
 
-    public static final Field<Long> SEASON = query("season", FieldTypes.digits(1, 1 << 24), "1");
+    public static final Field<Long> SEASON =
+            Field.optionalQuery("season", FieldTypes.digits(1, 1 << 24), "1");
 
     public static final Field<String> ID = Field.path("id", ID_TYPE, "chess");
     public static final Field<String> USER = Field.body("user", ID_TYPE, "u1");
@@ -62,13 +62,17 @@ public final class LeaderboardFields {
 
     public static final Field<String> MEMBER = Field.body("member", ID_TYPE, "u1");
     public static final Field<String> USER_PATH = Field.path("user", ID_TYPE, "u1");
-    public static final Field<String> USER_QUERY = query("user", ID_TYPE, "u1");
-    public static final Field<Long> LIMIT = query("limit", FieldTypes.digits(1, LIMIT_MAX), "10");
-    public static final Field<Long> CURSOR = query("cursor", FieldTypes.cursor(), "10");
-    public static final Field<Long> SIDE = query("n", FieldTypes.digits(0, LIMIT_MAX / 2), "4");
-    public static final Field<Long> TOP = query("top", FieldTypes.digits(0, LIMIT_MAX), "10");
+    public static final Field<String> USER_QUERY = Field.optionalQuery("user", ID_TYPE, "u1");
+    public static final Field<Long> LIMIT =
+            Field.optionalQuery("limit", FieldTypes.digits(1, LIMIT_MAX), "10");
+    public static final Field<Long> CURSOR =
+            Field.optionalQuery("cursor", FieldTypes.cursor(), "10");
+    public static final Field<Long> SIDE =
+            Field.optionalQuery("n", FieldTypes.digits(0, LIMIT_MAX / 2), "4");
+    public static final Field<Long> TOP =
+            Field.optionalQuery("top", FieldTypes.digits(0, LIMIT_MAX), "10");
     public static final Field<Long> AROUND =
-            query("around", FieldTypes.digits(0, LIMIT_MAX / 2), "4");
+            Field.optionalQuery("around", FieldTypes.digits(0, LIMIT_MAX / 2), "4");
 
     public static final Field<List<String>> USERS =
             Field.body("users", FieldTypes.list(ID_TYPE, LIMIT_MAX), "[\"u1\",\"u2\"]");
@@ -132,20 +136,5 @@ public final class LeaderboardFields {
                 out.number("maxLength", LENGTH_MAX);
             };
         }
-    }
-
-    private static <T> Field<T> query(String name, FieldType<T> type, String example) {
-        return new Field<>(
-                name,
-                Field.Place.QUERY,
-                Field.Presence.OPTIONAL,
-                type,
-                example,
-                FieldType.INVALID_FIELD);
-    }
-
-    /** The value of a field, or {@code usual} if the request omits it. */
-    public static int number(Request request, Field<Long> field, int usual) {
-        return request.find(field).map(Math::toIntExact).orElse(usual);
     }
 }

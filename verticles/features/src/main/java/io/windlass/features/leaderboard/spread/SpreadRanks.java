@@ -32,10 +32,8 @@ public final class SpreadRanks {
     private SpreadRanks() {}
 
     public static Round top(Request request) {
-        int from =
-                Math.min(
-                        LeaderboardFields.number(request, LeaderboardFields.CURSOR, 0), LISTED_MAX);
-        int limit = LeaderboardFields.number(request, LeaderboardFields.LIMIT, 100);
+        int from = Math.min(request.number(LeaderboardFields.CURSOR, 0), LISTED_MAX);
+        int limit = request.number(LeaderboardFields.LIMIT, 100);
         return new Top(
                 Math.min(from + limit, LISTED_MAX),
                 (header, entries) -> {
@@ -69,7 +67,7 @@ public final class SpreadRanks {
         return around(
                 request,
                 request.get(LeaderboardFields.USER_PATH),
-                LeaderboardFields.number(request, LeaderboardFields.SIDE, 4),
+                request.number(LeaderboardFields.SIDE, 4),
                 new Done(Answer.rejected(LeaderboardRejection.USER_NOT_RANKED)),
                 entries ->
                         new Done(
@@ -81,10 +79,10 @@ public final class SpreadRanks {
     }
 
     public static Round view(Request request) {
-        int each = LeaderboardFields.number(request, LeaderboardFields.AROUND, 4);
+        int each = request.number(LeaderboardFields.AROUND, 4);
         Optional<String> user = request.find(LeaderboardFields.USER_QUERY);
         return new Top(
-                LeaderboardFields.number(request, LeaderboardFields.TOP, 10),
+                request.number(LeaderboardFields.TOP, 10),
                 (header, top) -> {
                     Function<List<Entry>, Step> end =
                             around ->
@@ -122,7 +120,7 @@ public final class SpreadRanks {
 
     /** Each partition closes its seasons independently, so their end times differ slightly. */
     public static Round seasons(Request request) {
-        int limit = LeaderboardFields.number(request, LeaderboardFields.LIMIT, 100);
+        int limit = request.number(LeaderboardFields.LIMIT, 100);
         List<Season> seasons = new ArrayList<>();
         int[] totals = new int[limit];
         return new Round() {

@@ -82,11 +82,6 @@ public record Batch(ByteBuffer bytes) {
         return bytes.getInt(COUNT);
     }
 
-    /** The newest time of its messages, milliseconds since 1970. */
-    long maxTimeMillis() {
-        return bytes.getLong(MAX_TIME);
-    }
-
     /** The id of an idempotent producer, or {@link #NO_PRODUCER}. */
     public long producer() {
         return bytes.getLong(PRODUCER);

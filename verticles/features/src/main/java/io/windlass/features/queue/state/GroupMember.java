@@ -49,11 +49,6 @@ public record GroupMember(
         return new GroupMember(id, client, isByHttp, times, generation, protocols, assignment, end);
     }
 
-    GroupMember in(int other) {
-        return new GroupMember(
-                id, client, isByHttp, times, other, protocols, assignment, endsAtNanos);
-    }
-
     public GroupMember with(Bytes other) {
         return new GroupMember(
                 id, client, isByHttp, times, generation, protocols, other, endsAtNanos);

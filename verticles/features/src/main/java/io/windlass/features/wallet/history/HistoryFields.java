@@ -19,50 +19,53 @@ public final class HistoryFields {
     private static final String TIME = "2026-11-22T09:00:00Z";
 
     public static final Field<Long> AT_TIME =
-            optional("at_time", new TimeType(FieldType.INVALID_FIELD), TIME);
+            Field.optionalQuery("at_time", new TimeType(FieldType.INVALID_FIELD), TIME);
     public static final Field<String> AT_POSITION =
-            optional(
+            Field.optionalQuery(
                     "at_position",
                     FieldTypes.text("^[1-9][0-9]{0,8}:[0-9]{1,18}$", 28, FieldType.INVALID_FIELD),
                     "1:18");
     public static final Field<Long> FROM =
-            optional("from", new TimeType(FieldType.INVALID_FIELD), "2026-11-01T00:00:00Z");
+            Field.optionalQuery(
+                    "from", new TimeType(FieldType.INVALID_FIELD), "2026-11-01T00:00:00Z");
     public static final Field<Long> TO =
-            optional("to", new TimeType(FieldType.INVALID_FIELD), "2027-12-01T00:00:00Z");
+            Field.optionalQuery(
+                    "to", new TimeType(FieldType.INVALID_FIELD), "2027-12-01T00:00:00Z");
     public static final Field<Long> LIMIT =
-            optional("limit", FieldTypes.digits(1, LIMIT_MAX), "100");
+            Field.optionalQuery("limit", FieldTypes.digits(1, LIMIT_MAX), "100");
     public static final Field<String> ORDER =
-            optional(
+            Field.optionalQuery(
                     "order", FieldTypes.choice(List.of("asc", "desc"), Function.identity()), "asc");
     public static final Field<String> CURSOR =
-            optional(
+            Field.optionalQuery(
                     "cursor",
                     FieldTypes.text("^[A-Za-z0-9_-]+$", CURSOR_CHARS_MAX, FieldType.INVALID_FIELD),
                     "AQ");
     public static final Field<String> PREFIX =
-            optional("prefix", FieldTypes.words(PREFIX_CHARS_MAX), "al");
+            Field.optionalQuery("prefix", FieldTypes.words(PREFIX_CHARS_MAX), "al");
 
     /** The cursor of the account list. */
     public static final Field<Long> ACCOUNTS_CURSOR =
-            optional("cursor", FieldTypes.digits(1, Long.MAX_VALUE), "1");
+            Field.optionalQuery("cursor", FieldTypes.digits(1, Long.MAX_VALUE), "1");
 
     /** The cut after which the events begin. */
-    public static final Field<String> FROM_CUT = optional("from", EventCut.TEXT_OR_NOW, "1:1,2:44");
+    public static final Field<String> FROM_CUT =
+            Field.optionalQuery("from", EventCut.TEXT_OR_NOW, "1:1,2:44");
 
     /** The cursor of event and journal pages. */
     public static final Field<String> EVENTS_CURSOR =
-            optional("cursor", EventCut.BETWEEN, "1:1-1:5");
+            Field.optionalQuery("cursor", EventCut.BETWEEN, "1:1-1:5");
 
     /** The last event of each partition in a journal. */
-    public static final Field<String> TO_CUT = optional("to", EventCut.TEXT, "1:1");
+    public static final Field<String> TO_CUT = Field.optionalQuery("to", EventCut.TEXT, "1:1");
 
     /** The last event of each partition in a trial balance. */
-    public static final Field<String> AT_CUT = optional("cut", EventCut.TEXT, "1:1");
+    public static final Field<String> AT_CUT = Field.optionalQuery("cut", EventCut.TEXT, "1:1");
 
     public static final Field<String> ACCOUNT =
-            optional("account_id", WalletFields.ACCOUNT_ID.type(), "alice");
+            Field.optionalQuery("account_id", WalletFields.ACCOUNT_ID.type(), "alice");
     public static final Field<Set<Integer>> TYPES =
-            optional("types", EventTypes.NAMES, "Transferred");
+            Field.optionalQuery("types", EventTypes.NAMES, "Transferred");
 
     public static final Field<List<String>> ACCOUNT_IDS =
             Field.body(
@@ -77,15 +80,5 @@ public final class HistoryFields {
     /** The requested page size, or the default. */
     public static int limit(Request request) {
         return request.find(LIMIT).map(Long::intValue).orElse(LIMIT_DEFAULT);
-    }
-
-    private static <T> Field<T> optional(String name, FieldType<T> type, String example) {
-        return new Field<>(
-                name,
-                Field.Place.QUERY,
-                Field.Presence.OPTIONAL,
-                type,
-                example,
-                FieldType.INVALID_FIELD);
     }
 }

@@ -84,13 +84,7 @@ public final class WalletFields {
     public static final Field<String> FROM_QUERY = Field.query("from_account", ID_TYPE, "bank");
 
     public static final Field<String> TO_QUERY =
-            new Field<>(
-                    "to_account",
-                    Field.Place.QUERY,
-                    Field.Presence.OPTIONAL,
-                    ID_TYPE,
-                    "alice",
-                    FieldType.INVALID_FIELD);
+            Field.optionalQuery("to_account", ID_TYPE, "alice");
     public static final Field<String> PAID = Field.optional("to_account", ID_TYPE, "alice");
     public static final Field<String> HOLD_ID = Field.path("hold_id", ID_TYPE, "h-1");
     public static final Field<String> LEG_HOLD = Field.body("hold_id", ID_TYPE, "h-1");

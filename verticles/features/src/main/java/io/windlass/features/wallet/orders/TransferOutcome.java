@@ -4,7 +4,6 @@ import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.kernel.answer.Rejection;
-import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
 /**
@@ -23,11 +22,6 @@ public record TransferOutcome(
     /** The reason for the refusal; empty on success. */
     public Optional<Rejection> rejection() {
         return refusal == 0 ? Optional.empty() : Optional.of(WalletRejection.of(refusal));
-    }
-
-    /** The position of the event that has ended the transfer, as clients see it. */
-    public String position() {
-        return new Moment(partition, sequence, 0).position();
     }
 
     /** Encodes this outcome into {@code sink}. */
