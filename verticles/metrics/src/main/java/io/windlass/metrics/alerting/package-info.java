@@ -4,9 +4,9 @@
  * <pre>
  *   alertstore -------- entries: rules, silences ..., and what was noted before
  *        | RoundCall, to the leader, about once a second
- *   AlertRounds ---- Board       what the entries mean
+ *   AlertRounds ---- AlertState  what the entries mean
  *        |----- Evaluation  rules over samples: which alerts are pending, firing, resolved
- *        |----- Planner     which groups of alerts need a message
+ *        |----- Dispatcher  which groups of alerts need a message
  *        |----- entries change, if nobody else has changed them meanwhile
  *        `----- Deliveries  mail, webhooks, phone; removes the entry after delivery
  * </pre>

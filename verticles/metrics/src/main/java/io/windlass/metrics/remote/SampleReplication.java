@@ -48,7 +48,7 @@ public final class SampleReplication {
     private long number;
 
     /**
-     * Copies between this node and others.
+     * Replicates between this node and others.
      *
      * @param others their names
      * @param clock milliseconds since 1970
