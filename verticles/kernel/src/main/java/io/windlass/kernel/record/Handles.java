@@ -18,6 +18,15 @@ final class Handles {
     private static final MethodType ONE = MethodType.methodType(Object.class, Object.class);
     private static final MethodType ALL = MethodType.methodType(Object.class, Object[].class);
 
+    /** Made at first use: each generates classes, and making all would cost a fifth of a start. */
+    private static final ClassValue<MethodHandle> CONSTRUCTORS =
+            new ClassValue<>() {
+                @Override
+                protected MethodHandle computeValue(Class<?> type) {
+                    return constructor(type);
+                }
+            };
+
     private Handles() {}
 
     /** A handle that reads {@code component}. */
@@ -32,7 +41,7 @@ final class Handles {
     }
 
     /** A handle that calls the canonical constructor with an array of values. */
-    static MethodHandle constructor(Class<?> type) {
+    private static MethodHandle constructor(Class<?> type) {
         Class<?>[] parameters =
                 Arrays.stream(type.getRecordComponents())
                         .map(RecordComponent::getType)
@@ -89,10 +98,10 @@ final class Handles {
         }
     }
 
-    /** Calls a constructor. */
-    static Object make(MethodHandle constructor, Object[] values) {
+    /** Calls the canonical constructor of a record. */
+    static Object make(Class<?> type, Object[] values) {
         try {
-            return constructor.invokeExact(values);
+            return CONSTRUCTORS.get(type).invokeExact(values);
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {

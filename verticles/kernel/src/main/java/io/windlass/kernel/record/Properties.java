@@ -124,6 +124,6 @@ record Properties(RecordKind kind, List<Part> parts) {
                 made[i] = tenant;
             }
         }
-        return Handles.make(kind.constructor(), made);
+        return Handles.make(kind.type(), made);
     }
 }

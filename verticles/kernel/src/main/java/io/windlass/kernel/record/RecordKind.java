@@ -3,7 +3,6 @@ package io.windlass.kernel.record;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import java.lang.invoke.MethodHandle;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
@@ -13,10 +12,8 @@ import java.util.List;
  *
  * @param type the record's class
  * @param components in the order of their declaration
- * @param constructor the canonical constructor: {@code (Object[]) Object}
  */
-record RecordKind(Class<?> type, List<Component> components, MethodHandle constructor)
-        implements Kind {
+record RecordKind(Class<?> type, List<Component> components) implements Kind {
     private static final ClassValue<RecordKind> ALL =
             new ClassValue<>() {
                 @Override
@@ -26,8 +23,7 @@ record RecordKind(Class<?> type, List<Component> components, MethodHandle constr
                             type,
                             Arrays.stream(type.getRecordComponents())
                                     .map(one -> component(type, one))
-                                    .toList(),
-                            Handles.constructor(type));
+                                    .toList());
                 }
             };
 
@@ -66,13 +62,12 @@ record RecordKind(Class<?> type, List<Component> components, MethodHandle constr
                             ? component.kind().nothing()
                             : component.kind().read(source, version);
         }
-        return Handles.make(constructor, values);
+        return Handles.make(type, values);
     }
 
     @Override
     public Object nothing() {
-        return Handles.make(
-                constructor, components.stream().map(one -> one.kind().nothing()).toArray());
+        return Handles.make(type, components.stream().map(one -> one.kind().nothing()).toArray());
     }
 
     @Override
@@ -93,6 +88,6 @@ record RecordKind(Class<?> type, List<Component> components, MethodHandle constr
         for (int i = 0; i < values.length; i++) {
             values[i] = components.get(i).kind().take(row);
         }
-        return Handles.make(constructor, values);
+        return Handles.make(type, values);
     }
 }

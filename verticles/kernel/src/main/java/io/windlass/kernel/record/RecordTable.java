@@ -175,6 +175,6 @@ public final class RecordTable<K, R> implements RowType<long[]> {
         for (int i = 1; i < values.length; i++) {
             values[i] = components.get(i).kind().take(reader);
         }
-        return (R) Handles.make(row.constructor(), values);
+        return (R) Handles.make(row.type(), values);
     }
 }
