@@ -38,8 +38,8 @@
     <!-- On two processors the optimizing compiler costs unit tests more time than it saves them. -->
     <unit.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m</unit.jvm>
     <!-- The tests that run on a second JDK as well. -->
-    <second.jdk.tests>**/edge/disk/*Test,**/edge/node/hosting/*Test,**/edge/listener/*Test,**/edge/client/*Test,*TlsTest,PeerNetworkTest,HttpConnectionTest,StreamTest,MetricsTest,FileLimitTest,EventLoopsTest</second.jdk.tests>
-    <second.jdk.its>RestartIT,WalletIT,BinaryIT,PackageIT,MetricsIT</second.jdk.its>
+    <second.jdk.tests>**/edge/disk/*Test,**/edge/node/hosting/*Test,**/edge/listener/*Test,**/edge/client/*Test,TlsTest,BinaryTlsTest,PeerNetworkTest,HttpConnectionTest,StreamTest,MetricsTest,FileLimitTest,EventLoopsTest</second.jdk.tests>
+    <second.jdk.its>RestartIT,WalletIT,BinaryIT,MetricsIT</second.jdk.its>
 
     <!-- Which tests run and for how long at most; scripts/test replaces these values. -->
     <unit.excludedTags>long</unit.excludedTags>

@@ -93,7 +93,7 @@ class FeatureContractTest {
     }
 
     /** A run does not check a message that it never meets. */
-    @Tag("slow")
+    @Tag("long")
     @TestFactory
     Stream<DynamicTest> runsMeetEveryKindOfEvent() {
         return forEach(
@@ -112,7 +112,7 @@ class FeatureContractTest {
     }
 
     /** Among all endpoints of the wallet, a capture seldom finds its hold. */
-    @Tag("slow")
+    @Tag("long")
     @Test
     void runsOfTheEndpointsOfHoldsMeetACapture() {
         String paths = "/v1/accounts/\\{account_id}|/v1/holds|/v1/holds/.*/capture";
@@ -126,7 +126,7 @@ class FeatureContractTest {
     }
 
     /** Documentation of what never happens is wrong. */
-    @Tag("slow")
+    @Tag("long")
     @TestFactory
     Stream<DynamicTest> runsMeetEveryKindOfAnswer() {
         return forEach(
@@ -146,7 +146,7 @@ class FeatureContractTest {
     }
 
     /** The case that packed kinds are made for is the hardest one to come upon by chance. */
-    @Tag("slow")
+    @Tag("long")
     @TestFactory
     Stream<DynamicTest> runsMeetTheUsualPackedCommandAndItsRepetition() {
         return forEach(

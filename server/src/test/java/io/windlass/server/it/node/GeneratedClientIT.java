@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class GeneratedClientIT {
 
     @TempDir private Path directory;
 
+    @Tag("long")
     @Test
     void aJavaClientPaysIsRefusedAndReadsALeaderboard() throws Exception {
         String libraries =
