@@ -88,7 +88,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "The log of partition {{ $labels.partition }} on {{ $labels.instance }} is damaged"
-          description: "No other node could repair it. scripts/replay --verify names the file: restore it from a backup."
+          description: "No other node could repair it. windlass replay --verify names the file: restore it from a backup."
 
       - alert: WindlassSamplesDamaged
         expr: windlass_samples_damaged_blocks > 0

@@ -3,7 +3,7 @@
 # /etc/windlass/cluster.yaml, which conf/windlass.service uses. conf/windlass.yaml has the defaults.
 
 # Only node.id differs. The unit sets it to the short host name (WINDLASS_NODE_ID); by hand, run
-#   scripts/run --settings conf/cluster.yaml --set node.id=ledger-1
+#   bin/windlass --settings conf/cluster.yaml --set node.id=ledger-1
 
 peers:
   name: ledger      # the cluster name; a node with another name is rejected
@@ -21,7 +21,7 @@ peers:
 http:               # every node serves every request, so clients or a load balancer may use any node
   host: 127.0.0.1   # 0.0.0.0 for remote clients, which requires API keys
   port: 8080
-  keys: []          # API keys, as scripts/run --new-key prints them; the same on all nodes
+  keys: []          # API keys, as --new-key prints them; the same on all nodes
 
 data:
   dir: /var/lib/windlass   # on a local disk; a node with an empty directory replicates all data

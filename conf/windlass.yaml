@@ -6,7 +6,7 @@ http:
   port: 8080
   loops: 0          # dedicated event loops for HTTP; 0: one for each spare processor, or else HTTP
                     # shares the loops of the partitions
-  keys: []          # API keys, as scripts/run --new-key prints them; empty: no authentication
+  keys: []          # API keys, as --new-key prints them; empty: no authentication
   rate: 0           # rate limit for each key, in requests a second; 0: none. Each item of a batch and
                     # each line of a stream counts: they are served, and the next request gets 429
   burst: 0          # the size of the token bucket; 0: the requests of one second
@@ -48,7 +48,7 @@ queue:
   advertised: ""    # the advertised listener, host:port, of a single node in a container or behind NAT
   backend: embedded # kafka: the HTTP API serves the topics of kafka.servers
 
-kafka:              # an external Kafka, which gets every score at least once
+kafka:              # an external Kafka, which gets every leaderboard score at least once
   servers: ""       # bootstrap servers, host:port separated by commas; empty: disabled
   topic: windlass-events
 
@@ -110,8 +110,8 @@ log:
 
 snapshot:
   bytes: 268435456   # a snapshot is written after this many bytes of events,
-  events: 2000000    # or after this many events, or a 200th as many frames (at least 10,000). A larger
-                     # state waits for events of half its size, and from 64 MiB of twice its size
+  events: 2000000    # or after this many events, or this number / 200 of log frames (at least 10,000).
+                     # A large state waits until the new log is half its size; above 64 MiB, twice
 
 ids:                 # idempotency keys (transaction ids), which never expire
   hot: 4000000       # the newest of each partition stay in memory, about 80 bytes each; fewer once the

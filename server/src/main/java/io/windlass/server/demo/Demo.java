@@ -88,6 +88,7 @@ public final class Demo {
             throws IOException, InterruptedException {
         try (OwnNode node = OwnNode.start()) {
             err.println("started a node of its own at " + node.address() + ", for this run only");
+            options.key = "";
             return post(options, file, node.address());
         }
     }
@@ -97,7 +98,7 @@ public final class Demo {
         PaymentFormat format = format(file, options.hints());
         Vertx vertx = Vertx.vertx();
         try {
-            NodeApi node = new NodeApi(vertx, address, "");
+            NodeApi node = new NodeApi(vertx, address, options.key);
             get(node, address, "/health/ready");
             boolean terminal = Boolean.getBoolean(TERMINAL);
             DemoRun run = new DemoRun(vertx, node, err, terminal);

@@ -47,6 +47,9 @@ final class DemoOptions {
             description = "the node (127.0.0.1:8080, or WINDLASS_HTTP_PORT)")
     private Optional<String> target = Optional.empty();
 
+    @Option(names = "--key", description = "an API key: read, write and operate (WINDLASS_KEY)")
+    String key = System.getenv().getOrDefault("WINDLASS_KEY", "");
+
     @Option(
             names = "--sample",
             description = "posts a sample, to the target or else to a temporary node")

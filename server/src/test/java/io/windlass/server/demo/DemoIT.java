@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.edge.access.KeySecret;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -11,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +84,21 @@ class DemoIT {
             assertTrue(troubles.contains("line 4: 1 fields"), troubles);
             assertTrue(troubles.contains("line 6: the quotes"), troubles);
             assertTrue(troubles.contains("line 7: amount-scale"), troubles);
+        }
+    }
+
+    @Test
+    void aNodeWithKeysTakesTheTransfersOnlyWithOne() throws IOException {
+        KeySecret secret = KeySecret.draw(new Random(1));
+        String line = secret.key("7", "read+write+operate").orElseThrow().line();
+        String file = Files.writeString(directory.resolve("a.csv"), "a,b,1.00,USD,1\n").toString();
+        try (RunningServer node =
+                Launch.on(directory.resolve("data")).with("http.keys=" + line).startReady()) {
+            String target = node.client().base().getAuthority();
+
+            assertEquals(1, demo(file, "--target", target));
+            assertEquals(0, demo(file, "--target", target, "--key", secret.text()), this::output);
+            assertEquals(1, number(output(), "accepted"), this::output);
         }
     }
 

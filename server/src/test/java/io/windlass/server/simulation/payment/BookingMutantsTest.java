@@ -130,7 +130,7 @@ class BookingMutantsTest {
                         "the ledger differs"),
                 bug(
                         "refunds in parts are not added up",
-                        "payment/rules/ShopCommand",
+                        "payment/rules/RefundOrder",
                         "refund.amount() > order.get().left()",
                         "refund.amount() > order.get().amount()",
                         "more is refunded than was paid"),

@@ -10,6 +10,7 @@ import io.windlass.features.payment.reconciliation.RunEvent;
 import io.windlass.features.payment.reconciliation.Upload;
 import io.windlass.features.payment.rules.OrderCommand;
 import io.windlass.features.payment.rules.OrderEvent;
+import io.windlass.features.payment.rules.RefundOrder;
 import io.windlass.features.payment.rules.RiskCalls;
 import io.windlass.features.payment.rules.RiskCommand;
 import io.windlass.features.payment.rules.RiskEvent;
@@ -55,6 +56,7 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
             Stream.concat(
                             MessageTypes.<Command<Payments>>of(
                                     ShopCommand.class,
+                                    RefundOrder.class,
                                     ProviderCommand.class,
                                     SellerCommand.class,
                                     BookCommand.class,

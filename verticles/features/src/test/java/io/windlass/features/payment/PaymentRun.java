@@ -1,6 +1,7 @@
 package io.windlass.features.payment;
 
 import io.windlass.features.payment.api.ListStuck;
+import io.windlass.features.payment.rules.RefundOrder;
 import io.windlass.features.payment.rules.SellerCommand;
 import io.windlass.features.payment.rules.ShopCommand;
 import io.windlass.features.payment.rules.StripeCommand;
@@ -110,7 +111,7 @@ public final class PaymentRun {
             case 6, 7, 8, 9, 10, 11 -> pay(id);
             case 12, 13, 14 ->
                     submit(
-                            new ShopCommand.RefundOrder(
+                            new RefundOrder(
                                     new Refund.Id(0, "r" + number), id.paymentId(), order, amount));
             case 15, 16, 17 -> submit(new ShopCommand.DeliverOrder(new Order.Id(0, order)));
             default ->
@@ -258,7 +259,7 @@ public final class PaymentRun {
                 .forEach(
                         one ->
                                 submit(
-                                        new ShopCommand.RefundOrder(
+                                        new RefundOrder(
                                                 one.id(),
                                                 one.paymentId(),
                                                 one.orderId(),

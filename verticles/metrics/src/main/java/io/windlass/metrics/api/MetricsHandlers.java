@@ -104,8 +104,7 @@ public final class MetricsHandlers {
                         .answers(OK, TEXT),
                 asked -> ApiAnswer.text(OK, "Windlass is healthy.\n"));
         get(
-                path("GET /-/ready", "Liveness probe: answers 200 while the process runs")
-                        .answers(OK, TEXT),
+                path("GET /-/ready", "Readiness probe for clients of Prometheus").answers(OK, TEXT),
                 asked -> ApiAnswer.text(OK, "Windlass is ready.\n"));
     }
 

@@ -12,6 +12,7 @@ import io.windlass.features.payment.reconciliation.RunCommand;
 import io.windlass.features.payment.rules.ListPayments;
 import io.windlass.features.payment.rules.PaymentQuestion;
 import io.windlass.features.payment.rules.PaymentWatcher;
+import io.windlass.features.payment.rules.RefundOrder;
 import io.windlass.features.payment.rules.ShopCommand;
 import io.windlass.features.payment.rules.ShopEvent;
 import io.windlass.features.payment.sandbox.ProviderCommand;
@@ -51,7 +52,7 @@ public final class PaymentEndpoints {
                             .submits(ShopCommand.CancelPayment.class, Payment.Shown.class),
                     post(707, PAYMENT + "/refunds", WRITE, "Refunds an order, or a part of it")
                             .submits(
-                                    ShopCommand.RefundOrder.class,
+                                    RefundOrder.class,
                                     Refund.Shown.class,
                                     Success.DONE,
                                     Success.CREATED),

@@ -6,10 +6,7 @@ import io.windlass.features.payment.state.Payment.Status;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.Seller;
-import io.windlass.features.payment.state.StripeSession;
-import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
@@ -17,7 +14,6 @@ import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -210,61 +206,6 @@ public sealed interface ShopCommand extends PaymentCommand {
             return found.get().status() == Status.REQUIRES_ACTION
                     ? Outcome.logged(new ShopEvent.PaymentCancelled(this))
                     : Outcome.refused(PaymentRejection.PAYMENT_NOT_OPEN);
-        }
-    }
-
-    /** Refunds an order, or a part of it. */
-    @Message(value = 0x0707, format = 2)
-    record RefundOrder(
-            Refund.Id id,
-            @Property(value = "The payment.", example = "p-1", code = "invalid-id")
-                    String paymentId,
-            @Property(value = "The order.", example = "o-1", code = "invalid-id") String orderId,
-            @Property(value = "The amount.", example = "10.00", type = AmountType.class)
-                    String amount)
-            implements ShopCommand {
-        @Override
-        public Outcome<Payments> decide(Payments state, Moment moment) {
-            Optional<Payment> payment = state.payments.find(new Payment.Id(id.tenant(), paymentId));
-            if (payment.isEmpty()) {
-                return Outcome.refused(PaymentRejection.PAYMENT_NOT_FOUND);
-            }
-            Optional<Order> order = payment.get().order(orderId);
-            if (order.isEmpty()) {
-                return Outcome.refused(PaymentRejection.ORDER_NOT_FOUND);
-            }
-            Seller seller = state.seller(payment.get(), order.get());
-            Read<Long> units = ShopCommand.amount(seller, "amount", amount);
-            if (units instanceof Read.Bad<Long> bad) {
-                return Outcome.answered(bad.why());
-            }
-            Refund refund = new Refund(id, paymentId, orderId, ((Read.Good<Long>) units).value());
-            Optional<Refund> before = state.refunds.find(id);
-            if (before.isPresent()) {
-                Refund first = before.get();
-                return refund.equals(
-                                new Refund(
-                                        id,
-                                        first.paymentId(),
-                                        first.orderIn(payment.get()),
-                                        first.amount()))
-                        ? repeated(state, refund)
-                        : Outcome.refused(PaymentRejection.REFUND_EXISTS_DIFFERENT);
-            }
-            if (!payment.get().isPaid()) {
-                return Outcome.refused(PaymentRejection.PAYMENT_NOT_PAID);
-            }
-            return refund.amount() > order.get().left()
-                    ? Outcome.refused(PaymentRejection.REFUND_TOO_LARGE)
-                    : Outcome.logged(new ShopEvent.OrderRefunded(this, refund.amount()));
-        }
-
-        /** Answers a repeated refund, and asks Stripe again if it was given up. */
-        private Outcome<Payments> repeated(Payments state, Refund refund) {
-            Optional<StripeSession.Refunding> open = state.refunding.find(id);
-            return open.filter(one -> one.retry().isOver()).isPresent()
-                    ? Outcome.logged(new StripeEvent.RefundAskedAgain(this, refund.amount()))
-                    : PaymentCommand.done(refund.shown(state));
         }
     }
 

@@ -71,7 +71,7 @@ public sealed interface ShopEvent extends PaymentEvent {
      * @param amount minor units
      */
     @Message(value = 0x0787, format = 2)
-    record OrderRefunded(ShopCommand.RefundOrder cause, long amount) implements ShopEvent {
+    record OrderRefunded(RefundOrder cause, long amount) implements ShopEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             int tenant = cause.id().tenant();

@@ -107,7 +107,7 @@ public sealed interface StripeEvent extends PaymentEvent {
      * @param amount minor units
      */
     @Message(value = 0x0794, format = 2)
-    record RefundAskedAgain(ShopCommand.RefundOrder cause, long amount) implements StripeEvent {
+    record RefundAskedAgain(RefundOrder cause, long amount) implements StripeEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             Refunding refunding = state.refunding.find(cause.id()).orElseThrow();

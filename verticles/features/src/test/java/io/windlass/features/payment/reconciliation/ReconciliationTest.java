@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.windlass.features.payment.Requests;
 import io.windlass.features.payment.Shop;
 import io.windlass.features.payment.StripeModel;
-import io.windlass.features.payment.rules.ShopCommand;
+import io.windlass.features.payment.rules.RefundOrder;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Refund;
@@ -167,8 +167,7 @@ class ReconciliationTest {
         shop = new Shop(PaymentSettings.Stripe.NONE, Optional.of(LocalTime.of(2, 0)));
         shop.sell("p-1", "o-1");
         for (int i = 0; i < 1_100; i++) {
-            shop.submit(
-                    new ShopCommand.RefundOrder(new Refund.Id(0, "r" + i), "p-1", "o-1", "0.01"));
+            shop.submit(new RefundOrder(new Refund.Id(0, "r" + i), "p-1", "o-1", "0.01"));
         }
         shop.pass(Duration.ofHours(17));
         work();
