@@ -47,10 +47,6 @@ public final class Stretch {
                 server.flatMap(before -> serverCpu.get().map(after -> after - before)));
     }
 
-    Tally tally() {
-        return tally;
-    }
-
     /** Adds the rate, the counts, the number accepted during warm-up, and the latencies. */
     public void addTo(Figures figures, String rateKey) {
         figures.number(rateKey, (double) tally.accepted() / options.seconds)

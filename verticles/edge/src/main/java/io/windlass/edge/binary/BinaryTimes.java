@@ -9,8 +9,4 @@ import java.time.Duration;
  * @param frame from a frame's first byte to its last; extended by one second per KiB received
  * @param idle without a frame and without a request in flight
  */
-public record BinaryTimes(Duration hello, Duration frame, Duration idle) {
-    /** The default timeouts. */
-    public static final BinaryTimes USUAL =
-            new BinaryTimes(Duration.ofSeconds(5), Duration.ofSeconds(20), Duration.ofSeconds(60));
-}
+public record BinaryTimes(Duration hello, Duration frame, Duration idle) {}

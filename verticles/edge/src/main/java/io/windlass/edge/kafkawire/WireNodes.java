@@ -8,8 +8,6 @@ import java.util.Optional;
 /** The cluster nodes that serve Kafka's clients, as seen by this node. Any thread. */
 @FunctionalInterface
 public interface WireNodes {
-    /** For a single node, which clients know by the address that they connected to. */
-    WireNodes ALONE = Optional::empty;
 
     /**
      * A node.

@@ -43,10 +43,6 @@ final class Listeners {
         }
     }
 
-    int count() {
-        return byDesk.values().stream().mapToInt(Map::size).sum();
-    }
-
     private void removeOfUser(Listener listener) {
         List<Listener> all = byUser.get(listener.user());
         all.remove(listener);
