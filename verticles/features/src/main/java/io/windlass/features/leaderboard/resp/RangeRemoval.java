@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 final class RangeRemoval implements Plan<Leaderboards>, Question<Leaderboards> {
     private static final int STEP = 1_000;
 
-    /** How often a step is tried again because others have changed its members. */
+    /** The retry limit of a step whose members other clients have changed. */
     private static final int RETRIES_MAX = 1_000;
 
     private static final Unavailable CONTENDED =
