@@ -76,17 +76,19 @@
     <commonmark.version>0.33.0</commonmark.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <errorprone.version>2.42.0</errorprone.version>
+    <hazelcast.version>5.7.0</hazelcast.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jazzer.version>0.26.0</jazzer.version>
     <jackson.version>2.22.4</jackson.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.14.4</junit.version>
-    <logback.version>1.5.18</logback.version>
-    <!-- The broker of the tests, of the version that vertx-kafka-client speaks. -->
-    <kafka.version>3.7.1</kafka.version>
-    <micrometer.version>1.15.9</micrometer.version>
+    <logback.version>1.6.10</logback.version>
+    <!-- Kafka 4 drops the old request versions that the Kafka port reads with these classes. -->
+    <kafka.version>3.9.2</kafka.version>
+    <lz4.version>1.16.0</lz4.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <microraft.version>0.7</microraft.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.20.Final</netty.version>
     <openapi-generator.version>7.14.0</openapi-generator.version>
     <stripe.version>33.2.0</stripe.version>
     <gson.version>2.10.1</gson.version>
@@ -95,12 +97,12 @@
     <slf4j.version>2.0.17</slf4j.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <typescript.version>5.9.3</typescript.version>
-    <vertx.version>5.0.8</vertx.version>
+    <vertx.version>5.2.3</vertx.version>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <!-- First, because the first declaration wins: Vert.x 5.0.8 brings Netty 4.2.10. -->
+      <!-- First, because the first declaration wins: the native transport needs the version of the rest. -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -120,6 +122,13 @@
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-bom</artifactId>
+        <version>${micrometer.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -248,9 +257,24 @@
         <version>${vertx.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.micrometer</groupId>
-        <artifactId>micrometer-registry-prometheus</artifactId>
-        <version>${micrometer.version}</version>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-auth-jwt</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-clients</artifactId>
+        <version>${kafka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.hazelcast</groupId>
+        <artifactId>hazelcast</artifactId>
+        <version>${hazelcast.version}</version>
       </dependency>
       <dependency>
         <groupId>net.openhft</groupId>

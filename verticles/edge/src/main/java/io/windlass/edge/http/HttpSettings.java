@@ -1,5 +1,6 @@
 package io.windlass.edge.http;
 
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpVersion;
 import io.windlass.edge.http.connection.HttpSizes;
@@ -41,11 +42,13 @@ public record HttpSettings(
                 StreamLimits.USUAL);
     }
 
+    SocketAddress socket() {
+ return address.socket(PROTOCOL);
+}
+
     HttpServerOptions options() {
         HttpServerOptions options =
                 new HttpServerOptions()
-                        .setHost(address.host())
-                        .setPort(address.sharedPort(PROTOCOL))
                         .setAlpnVersions(List.of(HttpVersion.HTTP_1_1))
                         .setHttp2ClearTextEnabled(false)
                         .setMaxHeaderSize(sizes.header())

@@ -95,7 +95,7 @@ public final class HttpVerticle extends VerticleBase {
                             router.serve(request, startNanos);
                         })
                 .invalidRequestHandler(router::refuseUnreadable)
-                .listen()
+                .listen(settings.socket())
                 .compose(
                         listening ->
                                 Certificates.show(

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.CompressionType;
 import org.apache.kafka.common.record.RecordBatch;
 import org.apache.kafka.common.utils.BufferSupplier;
@@ -18,7 +19,8 @@ public final class RecordUnpacker implements Unpacker {
     @Override
     public Optional<ByteBuffer> unpack(int codec, ByteBuffer packed) {
         try (InputStream in =
-                CompressionType.forId(codec)
+                Compression.of(CompressionType.forId(codec))
+                        .build()
                         .wrapForInput(
                                 packed.duplicate(),
                                 RecordBatch.MAGIC_VALUE_V2,

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
-import org.apache.kafka.common.message.CreateTopicsRequestData.CreateableTopicConfig;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 
 /**
  * The configuration of a topic that a client creates. Entries that tune Kafka's storage are
@@ -47,7 +47,7 @@ record TopicConfigs(CreatableTopic topic) {
 
     private Optional<String> value(String name) {
         return Optional.ofNullable(topic.configs().find(name))
-                .map(CreateableTopicConfig::value)
+                .map(CreatableTopicConfig::value)
                 .map(String::strip);
     }
 }

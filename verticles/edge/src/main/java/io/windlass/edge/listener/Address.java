@@ -1,5 +1,7 @@
 package io.windlass.edge.listener;
 
+import io.vertx.core.net.SocketAddress;
+
 /**
  * A network address.
  *
@@ -13,6 +15,17 @@ public record Address(String host, int port) {
     public String withPort(int other) {
         String name = host.indexOf(':') < 0 ? host : "[" + host + "]";
         return name + ":" + other;
+    }
+
+    /**
+     * The address to listen on; servers of the same {@code protocol} share one free port.
+     *
+     * @param protocol 1 or more, a number for each protocol
+     */
+    public SocketAddress socket(int protocol) {
+        return port == 0
+                ? SocketAddress.sharedRandomPort(protocol, host)
+                : SocketAddress.inetSocketAddress(port, host);
     }
 
     /**
