@@ -6,7 +6,8 @@ http:
   port: 8080
   loops: 0          # dedicated event loops for HTTP; 0: one for each spare processor, or else HTTP
                     # shares the loops of the partitions
-  keys: []          # API keys, as --new-key prints them; empty: no authentication
+  keys: []          # API keys, as --new-key prints them; empty: no authentication. SIGHUP reloads them
+  origins: []       # sites whose pages may call without a token (CORS), such as https://admin.example
   rate: 0           # rate limit for each key, in requests a second; 0: none. Each item of a batch and
                     # each line of a stream counts: they are served, and the next request gets 429
   burst: 0          # the size of the token bucket; 0: the requests of one second
@@ -36,6 +37,23 @@ http:
     queue: 262144   # a client is disconnected if this many bytes stay unread for this many seconds
     seconds: 10
 
+jwt:                # JWTs of an identity provider as tokens of end users
+  keys: ""          # a JWKS address, or a file with a JWKS or a public key in PEM; empty: disabled
+  issuer: ""        # the required claim iss
+  audience: ""      # the required claim aud
+  claim: sub        # the claim that names the user
+  tenant: 0
+
+access:
+  legacy: auto      # auto: in a data directory of an earlier release, every tenant can run the cluster and
+                    # scrape files and private addresses; off: only tenant 0 can
+
+outbound:           # webhooks, receivers, risk checks, scrapes and forwarding
+  networks: []      # private and link-local ranges that all tenants may reach, such as 10.1.0.0/16
+  proxy: ""         # an HTTP proxy, such as http://user:password@proxy:3128
+  direct: [localhost, 127.0.0.1, "::1"]   # hosts that are called without it; .example.org: its subdomains
+  authority: ""     # a PEM file of certificate authorities, trusted beside those of the JVM
+
 binary:
   port: 7070        # the binary protocol, with the host and TLS of http; 0: any free port
   credit: 32768     # maximum transfers and calls in flight on a connection; fewer with many connections
@@ -51,6 +69,7 @@ queue:
 kafka:              # an external Kafka, which gets every leaderboard score at least once
   servers: ""       # bootstrap servers, host:port separated by commas; empty: disabled
   topic: windlass-events
+  properties: ""    # a file with further client settings, such as security.protocol and sasl.jaas.config
 
 wallet:
   topic: ""         # the Kafka topic for the events of accounts; empty: disabled
@@ -65,7 +84,7 @@ friends:            # nearby friends
     days: 30        # retention of the location history in data.dir/trails; 0: disabled
 
 redis:              # mirrors leaderboards to sorted sets, one for each season: leaderboard:chess:1
-  server: ""        # such as redis://127.0.0.1:6379; empty: disabled
+  server: ""        # such as redis://127.0.0.1:6379, or rediss:// for TLS; empty: disabled
   prefix: "leaderboard:"
 
 node:

@@ -3,6 +3,8 @@
 -- random UUIDs of version 4.
 local accounts = 1000
 local headers = { ["Content-Type"] = "application/json" }
+local key = os.getenv("WINDLASS_KEY")
+headers["Authorization"] = key and "Bearer " .. key
 
 function init(args)
     accounts = tonumber(args[1]) or accounts

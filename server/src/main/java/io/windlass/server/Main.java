@@ -5,7 +5,9 @@ import io.windlass.edge.disk.FileDisk;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.server.config.FileLimit;
 import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.HttpConfig;
 import io.windlass.server.config.NodeConfig;
+import io.windlass.server.process.Hangup;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
@@ -16,11 +18,13 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts one node, prints {@code ready} when it serves, stops it cleanly on SIGTERM.
+ * Starts one node, prints {@code ready} when it serves, stops it cleanly on SIGTERM, and reads its
+ * keys again on SIGHUP.
  *
  * <p>Exit codes: 0 after a clean stop, 1 when the node cannot go on, 2 for wrong settings.
  */
@@ -39,7 +43,7 @@ public final class Main {
                 NewKey.print(List.of(arguments), System.out);
                 return;
             }
-            run(SettingsReader.read(List.of(arguments), System.getenv()));
+            run(() -> SettingsReader.read(List.of(arguments), System.getenv()));
         } catch (SettingsException e) {
             end(WRONG_SETTINGS, e.getMessage());
         } catch (IOException | RuntimeException e) {
@@ -47,7 +51,8 @@ public final class Main {
         }
     }
 
-    private static void run(Settings settings) throws IOException {
+    private static void run(Supplier<Settings> reader) throws IOException {
+        Settings settings = reader.get();
         FileDisk disk = disk(Path.of(settings.text(Setting.DATA_DIR)));
         NodeConfig config = NodeConfig.of(settings, new GroupCounts(disk));
         LOG.info("starting; settings: {}", settings.changes());
@@ -55,9 +60,20 @@ public final class Main {
         warnOfFewFiles(settings, config);
         Node node = new Node(config, disk, Features::with, lastLine -> end(FAILED, lastLine));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "stop"));
+        if (!Hangup.handle(() -> reload(node, reader))) {
+            LOG.info("SIGHUP is ignored, as under nohup: new http.keys need a restart");
+        }
         node.start()
                 .onSuccess(port -> ready(config, port))
                 .onFailure(problem -> end(FAILED, "cannot start: " + words(problem)));
+    }
+
+    private static void reload(Node node, Supplier<Settings> reader) {
+        try {
+            node.access().reload(HttpConfig.keys(reader.get()));
+        } catch (SettingsException e) {
+            LOG.error("the old keys stay: {}", e.getMessage());
+        }
     }
 
     private static FileDisk disk(Path directory) throws IOException {

@@ -8,12 +8,14 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * {@code --new-key [tenant [scopes]]}: makes a key, prints it once and the line for the settings.
+ * {@code --new-key [tenant [grants]]}: makes a key, prints it once and the line for the settings.
  */
 public final class NewKey {
     static final String ARGUMENT = "--new-key";
     private static final String USAGE =
-            "use --new-key [tenant [read+write+score+operate]], tenant a number below 2^32";
+            "use --new-key [tenant [grants]]: tenant is a number below 2^32, and grants are"
+                    + " joined by +,"
+                    + " as in read+write+score+operate or metrics:read+queue:write:logs-";
     private static final int ARGUMENTS_MAX = 3;
 
     private NewKey() {}

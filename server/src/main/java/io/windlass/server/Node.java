@@ -27,6 +27,7 @@ import io.windlass.server.partitions.Upgrade;
 import io.windlass.server.systems.Engines;
 import io.windlass.server.systems.Features;
 import io.windlass.server.systems.LiveLocations;
+import io.windlass.server.systems.NodeAccess;
 import io.windlass.server.systems.NodeMetrics;
 import io.windlass.server.systems.OutboundWiring;
 import java.io.IOException;
@@ -53,6 +54,7 @@ final class Node {
     private final NodePartitions partitions;
     private final NodePorts ports;
     private final NodeMetrics metrics;
+    private final NodeAccess access;
 
     /** The address of HTTP once it listens. */
     private volatile String address = "";
@@ -116,8 +118,8 @@ final class Node {
                 });
         live.join(service, features);
         live.register(registry);
-        OutboundWiring out =
-                new OutboundWiring(vertx, service, features, config.http().isPrivate());
+        OutboundWiring out = new OutboundWiring(vertx, service, features, config.access().egress());
+        this.access = new NodeAccess(config, out, registry);
         this.metrics = metrics(out);
         out.open(metrics.outside(), machine.clock());
         this.ports = ports();
@@ -140,10 +142,13 @@ final class Node {
      */
     Future<Integer> start() {
         Upgrade upgrade = new Upgrade(peers, service);
-        NodeInfo info = new NodeInfo(config, service, partitions, data, upgrade, registry);
+        NodeInfo info =
+                new NodeInfo(
+                        config, service, partitions, data, upgrade, registry, access.callers());
         return measureLoops()
+                .compose(done -> access.start())
                 .compose(done -> data.begin())
-                .compose(done -> ports.deploy(info))
+                .compose(done -> ports.deploy(info, access))
                 .onSuccess(port -> address = config.http().address(port))
                 .compose(
                         port ->
@@ -156,6 +161,10 @@ final class Node {
                                         .compose(done -> partitions.deployOthers())
                                         .onSuccess(done -> metrics.start(port))
                                         .map(done -> port));
+    }
+
+    NodeAccess access() {
+        return access;
     }
 
     private NodeMetrics metrics(OutboundWiring out) {

@@ -2,6 +2,7 @@ package io.windlass.server;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
+import io.windlass.edge.access.Callers;
 import io.windlass.edge.http.pages.Asset;
 import io.windlass.edge.http.pages.NodeStatus;
 import io.windlass.edge.node.routing.NodeService;
@@ -41,11 +42,17 @@ final class NodeInfo implements NodeStatus {
             NodePartitions partitions,
             DataGuard data,
             Upgrade upgrade,
-            MeterRegistry registry) {
+            MeterRegistry registry,
+            Callers callers) {
         this.partitions = partitions;
         this.data = data;
         this.nodeId = config.peers().node();
-        this.limits = config.allLimits();
+        Document fixed = config.allLimits();
+        this.limits =
+                out -> {
+                    out.flag("key_required", !callers.isOpen());
+                    fixed.write(out);
+                };
         this.service = service;
         this.upgrade = upgrade;
         this.figures = new LiveFigures(registry, config.money().partitions());

@@ -21,6 +21,7 @@ import io.windlass.edge.resp.SharedResp;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.partitions.QueueNodes;
+import io.windlass.server.systems.NodeAccess;
 import io.windlass.server.systems.NodeMetrics;
 import java.util.List;
 
@@ -59,12 +60,11 @@ final class NodePorts {
     }
 
     /** Opens all ports; completes with the HTTP port number. */
-    Future<Integer> deploy(NodeInfo info) {
+    Future<Integer> deploy(NodeInfo info, NodeAccess access) {
         NodeMeters.register(registry, config, info);
         HttpSettings http = config.http().settings();
         OpenConnections all = new OpenConnections();
-        SharedHttp shared =
-                SharedHttp.of(registry, config.http().callers(), http.sizes().bodies(), all);
+        SharedHttp shared = SharedHttp.of(registry, access.callers(), http.sizes().bodies(), all);
         SharedHttp open = metrics.serve(shared, info.version());
         SharedBinary alone =
                 SharedBinary.of(registry, shared.callers(), all, shared.bodies(), replies);

@@ -58,6 +58,13 @@ class FeatureContractTest {
                     "CaptureRefused",
                     "Confirmed payment");
 
+    /**
+     * The node, a token or an upgrade causes these; {@code AccessIT} and the tests of their
+     * features have them.
+     */
+    private static final Set<String> OF_ACCESS =
+            Set.of("TokenSecretSet", "ActionRecorded", "Invited", "Announced", "AttemptRefused");
+
     /** Stripes need several partitions; {@code StripeTest} and the simulation have them. */
     private static final Set<String> STRIPED =
             Set.of("AccountStriped", "StripesOrdered", "StripeSynced", "StripeReported");
@@ -105,6 +112,7 @@ class FeatureContractTest {
                                     STEPS,
                                     name ->
                                             ORDERED.contains(name)
+                                                    || OF_ACCESS.contains(name)
                                                     || STRIPED.contains(name)
                                                     || HELD.contains(name));
                     assertEquals(Set.of(), missing);

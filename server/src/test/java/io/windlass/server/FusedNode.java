@@ -112,6 +112,7 @@ public final class FusedNode implements AutoCloseable {
                 plan.friends(),
                 plan.metrics(),
                 plan.payments(),
-                plan.ways());
+                plan.ways(),
+                plan.access());
     }
 }

@@ -5,8 +5,15 @@ import io.windlass.edge.external.redis.RedisSettings;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads the settings of the external Kafka and Redis. */
 final class EnginesConfig {
@@ -26,7 +33,27 @@ final class EnginesConfig {
             throw new SettingsException(
                     "kafka.servers is host:port, or several with commas: " + servers);
         }
-        return Optional.of(new KafkaSettings(servers, settings.text(Setting.KAFKA_TOPIC)));
+        return Optional.of(
+                new KafkaSettings(
+                        servers,
+                        settings.text(Setting.KAFKA_TOPIC),
+                        properties(settings.text(Setting.KAFKA_PROPERTIES))));
+    }
+
+    private static Map<String, String> properties(String file) {
+        Properties properties = new Properties();
+        try {
+            if (!file.isEmpty()) {
+                properties.load(
+                        new StringReader(Files.readString(Path.of(file)).replace("\uFEFF", "")));
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            throw new SettingsException("cannot read kafka.properties " + file + ": " + e);
+        }
+        return properties.stringPropertyNames().stream()
+                .collect(
+                        Collectors.toUnmodifiableMap(
+                                name -> name, name -> properties.getProperty(name).strip()));
     }
 
     /** The topic of the wallet's events; empty without {@code wallet.topic}. */
@@ -55,6 +82,10 @@ final class EnginesConfig {
                     "redis.server begins with redis://, rediss:// or unix://, as in"
                             + " redis://127.0.0.1:6379");
         }
-        return Optional.of(new RedisSettings(server, settings.text(Setting.REDIS_PREFIX)));
+        return Optional.of(
+                new RedisSettings(
+                        server,
+                        settings.text(Setting.REDIS_PREFIX),
+                        OutboundConfig.trust(settings)));
     }
 }

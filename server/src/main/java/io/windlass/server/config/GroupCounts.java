@@ -19,6 +19,9 @@ public final class GroupCounts {
     /** The first line of a new file: a comment, so that earlier versions still read the file. */
     private static final String RETENTION = "# retention by default\n";
 
+    /** The second line of a new file, which the first two releases did not write. */
+    private static final String OWNER = "# tenant 0 owns the node\n";
+
     private final Disk disk;
 
     public GroupCounts(Disk disk) {
@@ -63,6 +66,12 @@ public final class GroupCounts {
         return !text.isEmpty() && !text.startsWith(RETENTION);
     }
 
+    /** Whether a version began this data directory in which every tenant could run the node. */
+    boolean hasNoOwner() throws IOException {
+        String text = text(disk);
+        return !text.isEmpty() && !text.contains(OWNER);
+    }
+
     /** Whether a group has been founded here. */
     public boolean isFounded(PartitionGroup group) throws IOException {
         return kept(disk).getProperty(group.name()) != null;
@@ -73,7 +82,7 @@ public final class GroupCounts {
         if (!isFounded(group)) {
             String before = text(disk);
             String after =
-                    (before.isEmpty() ? RETENTION : before)
+                    (before.isEmpty() ? RETENTION + OWNER : before)
                             + group.name()
                             + "="
                             + group.partitions()

@@ -1,7 +1,6 @@
 package io.windlass.server.config;
 
 import io.windlass.edge.access.ApiKey;
-import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.Quota;
 import io.windlass.edge.access.TokenBucket;
 import io.windlass.edge.http.HttpSettings;
@@ -20,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The settings of HTTP.
@@ -31,6 +31,8 @@ import java.util.Set;
  */
 public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int burst) {
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "::1");
+    private static final Pattern ORIGIN =
+            Pattern.compile("[a-z][a-z0-9+.-]*://[a-z0-9._:\\[\\]-]+");
     private static final int MIB = 1 << 20;
     private static final int RATE_MAX = 1_000_000;
     private static final int SECONDS_MAX = 3_600;
@@ -42,7 +44,8 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
             throw new SettingsException(
                     "http.host is "
                             + host
-                            + ": without keys a node listens on a loopback address only");
+                            + ": without keys a node listens on a loopback address only:"
+                            + " 127.0.0.1, localhost or ::1");
         }
         int rate = settings.number(Setting.HTTP_RATE, 0, RATE_MAX);
         int burst = settings.number(Setting.HTTP_BURST, 0, RATE_MAX);
@@ -52,15 +55,14 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
                         tls(settings),
                         sizes(settings),
                         times(settings),
-                        stream(settings));
+                        stream(settings),
+                        origins(settings));
         return new HttpConfig(http, keys, rate, burst == 0 ? rate : burst);
     }
 
-    /** Creates the callers, each with a full token bucket. */
-    public Callers callers() {
-        return new Callers(
-                keys,
-                () -> rate == 0 ? Quota.UNLIMITED : new TokenBucket(rate, burst, System::nanoTime));
+    /** Creates the rate limit of a key, with a full token bucket. */
+    public Quota quota() {
+        return rate == 0 ? Quota.UNLIMITED : new TokenBucket(rate, burst, System::nanoTime);
     }
 
     /** Whether the node listens on loopback only. */
@@ -76,7 +78,6 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
 
     /** Writes its limits for {@code GET /v1/info}. */
     void limits(DocumentWriter out) {
-        out.flag("key_required", !keys.isEmpty());
         out.number("body_bytes", settings.sizes().body());
         out.number("bodies_bytes", settings.sizes().bodies());
         out.number("body_seconds", settings.times().body().toSeconds());
@@ -104,7 +105,7 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
     /**
      * Parses the keys. Errors give only the index, because a line may contain a secret by mistake.
      */
-    private static List<ApiKey> keys(Settings settings) {
+    public static List<ApiKey> keys(Settings settings) {
         List<ApiKey> keys = new ArrayList<>();
         Set<String> ids = new HashSet<>();
         for (String line : settings.list(Setting.HTTP_KEYS)) {
@@ -123,6 +124,20 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
             keys.add(key);
         }
         return List.copyOf(keys);
+    }
+
+    private static List<String> origins(Settings settings) {
+        List<String> origins = settings.list(Setting.HTTP_ORIGINS);
+        for (String origin : origins) {
+            if (!ORIGIN.matcher(origin).matches()) {
+                throw new SettingsException(
+                        "http.origins has origins as browsers send them, like"
+                                + " https://admin.example, in lower case and without a path or"
+                                + " *; not "
+                                + origin);
+            }
+        }
+        return origins;
     }
 
     private static Optional<TlsFiles> tls(Settings settings) {

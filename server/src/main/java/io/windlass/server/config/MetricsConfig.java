@@ -2,6 +2,7 @@ package io.windlass.server.config;
 
 import io.vertx.core.Vertx;
 import io.windlass.edge.external.kafka.KafkaSettings;
+import io.windlass.edge.node.outbound.HttpUrl;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.metrics.ingest.KafkaSamples;
 import io.windlass.metrics.ingest.QueueSamples;
@@ -33,11 +34,9 @@ public record MetricsConfig(
 
     static MetricsConfig of(Settings settings) {
         String url = settings.text(Setting.METRICS_FORWARD_URL);
-        if (!url.isEmpty() && !URL.matcher(url).matches()) {
+        if (!url.isEmpty() && (!URL.matcher(url).matches() || HttpUrl.read(url).isEmpty())) {
             throw new SettingsException(
-                    "metrics.forward.url is "
-                            + url
-                            + ": it needs http or https and a path, like"
+                    "metrics.forward.url needs http or https and a path, like"
                             + " http://prometheus:9090/api/v1/write");
         }
         String token = settings.text(Setting.METRICS_FORWARD_TOKEN);

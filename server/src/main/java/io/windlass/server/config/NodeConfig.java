@@ -37,6 +37,7 @@ import java.util.Optional;
  * @param metrics where samples go, and how many there may be
  * @param payments where buyers pay
  * @param ways of alerts to people
+ * @param access end users, the owner's rights and the way out
  */
 public record NodeConfig(
         PeerConfig peers,
@@ -54,7 +55,8 @@ public record NodeConfig(
         FriendsConfig friends,
         MetricsConfig metrics,
         PaymentConfig payments,
-        NotifierSettings ways) {
+        NotifierSettings ways,
+        AccessConfig access) {
     private static final int SEGMENT_BYTES_MIN = 1 << 20;
     private static final int INBOX_COMMANDS_MAX = 1 << 20;
     private static final int SNAPSHOT_INTERVAL = 10_000;
@@ -92,7 +94,8 @@ public record NodeConfig(
                 FriendsConfig.of(settings),
                 MetricsConfig.of(settings),
                 PaymentConfig.of(settings),
-                NotifierConfig.of(settings));
+                NotifierConfig.of(settings),
+                AccessConfig.of(settings, counts, http.isPrivate()));
     }
 
     private static Optional<RespSettings> resp(Settings settings, HttpSettings http) {

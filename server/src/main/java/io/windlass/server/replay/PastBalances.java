@@ -6,6 +6,7 @@ import io.windlass.edge.request.RequestReader;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
@@ -41,7 +42,12 @@ final class PastBalances {
                 while (cursor.isPresent()) {
                     String query = "limit=1000&cursor=" + cursor.get();
                     Read<Request> request =
-                            reader.read(tenant, List.of(), query, new byte[0], Optional.empty());
+                            reader.read(
+                                    Principal.unrestricted(Principal.Kind.NODE, tenant),
+                                    List.of(),
+                                    query,
+                                    new byte[0],
+                                    Optional.empty());
                     Document page =
                             page(feature, partitions, good(request.then(ask.reader()::read)));
                     out.print(table.rows(page));

@@ -125,6 +125,30 @@ public enum Setting {
     STRIPE_URL("https://api.stripe.com"),
     /** The UTC time, such as 02:30, of the nightly reconciliation of payments; empty for none. */
     RECONCILIATION_TIME(""),
+    /** The origins of web pages that may call without a token, like https://admin.example. */
+    HTTP_ORIGINS(""),
+    /** The file or the JWKS address of an identity provider's public keys; empty for none. */
+    JWT_KEYS(""),
+    /** The claim {@code iss} of its tokens. */
+    JWT_ISSUER(""),
+    /** The claim {@code aud} of the tokens that are meant for this node. */
+    JWT_AUDIENCE(""),
+    /** The claim that names the end user. */
+    JWT_CLAIM("sub"),
+    /** The tenant of these users. */
+    JWT_TENANT("0"),
+    /** {@code off} ends the rights that other tenants keep in data of an earlier release. */
+    ACCESS_LEGACY("auto"),
+    /** The private and link-local networks that the requests of all tenants may reach. */
+    OUTBOUND_NETWORKS(""),
+    /** The HTTP proxy for outgoing requests, like http://proxy:3128; empty for none. */
+    OUTBOUND_PROXY(""),
+    /** The hosts that are called without the proxy. */
+    OUTBOUND_DIRECT("localhost,127.0.0.1,::1"),
+    /** Further certificate authorities of the servers that the node calls, a PEM file. */
+    OUTBOUND_AUTHORITY(""),
+    /** A properties file for Kafka's clients, with the settings of TLS and SASL; empty for none. */
+    KAFKA_PROPERTIES(""),
     /** The directory of all data. */
     DATA_DIR("./data"),
     /** The name of this node among its peers. */
@@ -209,6 +233,9 @@ public enum Setting {
     public boolean isPath() {
         return switch (this) {
             case DATA_DIR,
+                    OUTBOUND_AUTHORITY,
+                    KAFKA_PROPERTIES,
+                    JWT_KEYS,
                     HTTP_TLS_CERTIFICATE,
                     HTTP_TLS_KEY,
                     PEERS_TLS_CERTIFICATE,

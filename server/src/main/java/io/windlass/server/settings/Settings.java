@@ -1,5 +1,6 @@
 package io.windlass.server.settings;
 
+import io.windlass.base.wire.Urls;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -61,7 +62,7 @@ public final class Settings {
         values.forEach(
                 (setting, value) -> {
                     if (!value.equals(setting.defaultValue())) {
-                        String shown = setting.isHidden() ? "(set, not shown)" : value;
+                        String shown = setting.isHidden() ? "(set, not shown)" : Urls.masked(value);
                         line.add(setting.key() + "=" + shown);
                     }
                 });

@@ -124,7 +124,9 @@ public final class SettingsReader {
     }
 
     private String located(Setting setting, String value) {
-        return setting.isPath() && !value.isEmpty() ? caller.resolve(value).toString() : value;
+        return setting.isPath() && !value.isEmpty() && !value.contains("://")
+                ? caller.resolve(value).toString()
+                : value;
     }
 
     /** The settings from all sources. */

@@ -1,8 +1,10 @@
 package io.windlass.server.systems;
 
+import io.windlass.edge.access.KeySecret;
 import io.windlass.edge.kafkawire.RecordUnpacker;
 import io.windlass.features.friends.FriendsFeature;
 import io.windlass.features.hotel.HotelFeature;
+import io.windlass.features.keys.KeysFeature;
 import io.windlass.features.leaderboard.LeaderboardFeature;
 import io.windlass.features.payment.PaymentFeature;
 import io.windlass.features.payment.state.PaymentSettings;
@@ -11,9 +13,13 @@ import io.windlass.features.queue.QueueFeature;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.metrics.alertstore.AlertsFeature;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The systems of this server. A new one is a folder in {@code features} and a line here. */
 public final class Features {
@@ -33,15 +39,34 @@ public final class Features {
     /** All features, wired to the given dependencies. */
     public static List<Feature<?>> with(
             SortedSets sets, FriendsFeature friends, PaymentSettings payments) {
+        Feature<?> wallet = new WalletFeature();
+        Feature<?> hotel = new HotelFeature(payments);
+        Feature<?> payment = new PaymentFeature(payments);
+        Feature<?> alerts = new AlertsFeature();
+        Set<String> ownEvents =
+                Stream.of(wallet, hotel, payment, alerts)
+                        .flatMap(feature -> feature.webhookEvents().stream())
+                        .collect(Collectors.toSet());
         return List.of(
-                new WalletFeature(),
-                new HotelFeature(payments),
+                wallet,
+                hotel,
                 new LeaderboardFeature(sets),
                 friends,
                 new PlacesFeature(),
                 new QueueFeature(new RecordUnpacker()),
-                new WebhooksFeature(payments.entropy()),
-                new PaymentFeature(payments),
-                new AlertsFeature());
+                new WebhooksFeature(payments.entropy(), ownEvents),
+                payment,
+                alerts,
+                new KeysFeature(() -> draw(payments.entropy())));
+    }
+
+    /** The one of {@code features} that has this class. */
+    static <F> F find(List<Feature<?>> features, Class<F> type) {
+        return features.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
+    }
+
+    private static KeysFeature.Drawn draw(Entropy entropy) {
+        KeySecret key = KeySecret.draw(entropy::next);
+        return new KeysFeature.Drawn(key.id(), key.text(), key.hash().text());
     }
 }

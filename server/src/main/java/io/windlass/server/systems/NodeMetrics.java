@@ -54,7 +54,8 @@ public final class NodeMetrics {
                         vertx,
                         root.resolve(DIRECTORY),
                         config.metrics().series(),
-                        new RemoteOutputs.Goals(nodes, config.metrics().forward()));
+                        new RemoteOutputs.Goals(nodes, config.metrics().forward(), out.egress()),
+                        config.access().isLegacy());
         this.alerts = new NodeAlerts(vertx, metrics, out.alertEntries(), outside, config.ways());
         this.topics = config.metrics().topics(vertx, outside, nodes.node());
         metrics.register(registry);

@@ -2,6 +2,7 @@ package io.windlass.server.systems;
 
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.outbound.EffectRuns;
+import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.edge.node.outbound.HttpCalls;
 import io.windlass.edge.node.outbound.NodeCalls;
 import io.windlass.edge.node.outbound.OutsideCalls;
@@ -17,14 +18,14 @@ import java.util.List;
 /**
  * Wires up the outbound calls of a node's partitions.
  *
- * @param isPrivate whether the node listens on loopback only, which lets it call private addresses
+ * @param egress the way to other programs
  */
 public record OutboundWiring(
-        Vertx vertx, NodeService service, List<Feature<?>> features, boolean isPrivate) {
+        Vertx vertx, NodeService service, List<Feature<?>> features, EgressSettings egress) {
     /** Calls to other programs and to the systems of the node. */
     public Outside calls() {
         return new OutsideCalls(
-                new HttpCalls(vertx, isPrivate),
+                new HttpCalls(vertx, egress),
                 new NodeCalls(features, service),
                 WebhooksFeature::call);
     }
@@ -37,15 +38,8 @@ public record OutboundWiring(
     /** The alert state, which the node's feature of alerts keeps on the log. */
     Entries alertEntries() {
         return new Entries(
-                (plan, onReply) -> service.run(alerts(), plan, onReply),
+                (plan, onReply) ->
+                        service.run(Features.find(features, AlertsFeature.class), plan, onReply),
                 vertx.getOrCreateContext());
-    }
-
-    private AlertsFeature alerts() {
-        return features.stream()
-                .filter(AlertsFeature.class::isInstance)
-                .map(AlertsFeature.class::cast)
-                .findFirst()
-                .orElseThrow();
     }
 }

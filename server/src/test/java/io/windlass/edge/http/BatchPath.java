@@ -1,7 +1,6 @@
 package io.windlass.edge.http;
 
 import io.windlass.edge.access.Caller;
-import io.windlass.edge.access.Quota;
 import io.windlass.edge.http.batch.BatchLimits;
 import io.windlass.edge.http.batch.BatchReader;
 import io.windlass.edge.http.batch.BatchResults;
@@ -26,7 +25,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /** A partition with a few accounts, and both ways of a batch to it. */
@@ -39,8 +37,7 @@ final class BatchPath<S> {
     private final BatchReader reader;
     private final BatchResults results;
     private final BatchContext around =
-            new BatchContext(
-                    new Caller(0, Set.of(Endpoint.Scope.values()), Quota.UNLIMITED), List.of());
+            new BatchContext(Caller.node(0), List.of(), Optional.empty());
     private int unusualCount;
 
     private BatchPath(Machine machine, Feature<S> feature) {

@@ -129,7 +129,12 @@ public final class ProductionCluster implements AutoCloseable {
 
     /** A tenant's client of a node. */
     public Client client(int node, int tenant) {
-        return new Client(address(node), http, key(tenant));
+        return client(node, key(tenant));
+    }
+
+    /** A client with a key or a token. */
+    public Client client(int node, String credentials) {
+        return new Client(address(node), http, credentials);
     }
 
     /** A client that has no key. */

@@ -4,6 +4,7 @@ import static io.windlass.server.production.ProductionCluster.NODES;
 import static io.windlass.server.production.ProductionCluster.host;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.base.client.Await;
@@ -12,7 +13,11 @@ import io.windlass.kernel.format.FormatFeature;
 import io.windlass.server.it.friends.LivePhone;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -145,13 +151,13 @@ class ProductionIT {
         cluster.client(1, ONE).put("/v1/topics/orders", "{\"partitions\":4}").expect(201);
         Set<String> sent = new TreeSet<>();
         StringSerializer writer = new StringSerializer();
-        try (var producer = new KafkaProducer<>(kafka(2), writer, writer)) {
+        try (var producer = new KafkaProducer<>(kafka(2, ONE), writer, writer)) {
             for (int i = 0; i < 20; i++) {
                 producer.send(new ProducerRecord<>("orders", "key" + i, "order " + i)).get();
                 sent.add("order " + i);
             }
         }
-        Map<String, Object> settings = kafka(3);
+        Map<String, Object> settings = kafka(3, ONE);
         settings.putAll(Map.of("group.id", "shipping", "auto.offset.reset", "earliest"));
         StringDeserializer reader = new StringDeserializer();
         try (var consumer = new KafkaConsumer<>(settings, reader, reader)) {
@@ -216,6 +222,83 @@ class ProductionIT {
         }
     }
 
+    @Test
+    void aKeyOnTheLogAndItsTokenHoldOnEveryNodeUntilItIsDeleted() {
+        Client operator = cluster.client(1, ProductionCluster.OPERATOR);
+        Got made =
+                operator.post(
+                                "/v1/keys",
+                                "{\"name\":\"game\",\"tenant\":1,\"grants\":[\"wallet:read\"]}")
+                        .expect(201);
+        String key = made.at("/key");
+        Await.until(() -> cluster.client(2, key).get("/v1/currencies").status() == 200);
+        String token =
+                cluster.client(2, key).post("/v1/tokens?path=/v1", "").expect(201).at("/token");
+
+        for (int node : NODES) {
+            Await.until(() -> cluster.client(node, token).get("/v1/currencies").status() == 200);
+            cluster.client(node, key).get("/v1/topics").expect(403);
+            cluster.client(node, ONE).post("/v1/cluster/handover", "").expect(403);
+        }
+        cluster.client(3, ONE).delete("/v1/keys/" + made.at("/key_id")).expect(200);
+        for (int node : NODES) {
+            Await.until(() -> cluster.client(node, key).get("/v1/currencies").status() == 401);
+            cluster.client(node, token).get("/v1/currencies").expect(401);
+        }
+        assertTrue(
+                operator.get("/v1/audit/actions?consistency=strong")
+                        .body()
+                        .contains("DELETE /v1/keys/" + made.at("/key_id")));
+    }
+
+    /** The cluster stands for a Kafka with TLS and SASL, and for a store of samples. */
+    @Test
+    void anotherNodeReachesKafkaRedisAndAStoreBehindAnOwnAuthority() throws IOException {
+        cluster.client(1, OTHER).put("/v1/topics/scores", "{}").expect(201);
+        Properties login = new Properties();
+        login.putAll(kafka(1, OTHER));
+        try (Writer file = Files.newBufferedWriter(directory.resolve("kafka.properties"))) {
+            login.store(file, "");
+        }
+        int port = FreePort.next();
+        String redis =
+                "redis-server --port 0 --tls-port %d --bind %s --tls-auth-clients no"
+                        + " --tls-cert-file tls/%2$s.crt --tls-key-file tls/%2$s.key"
+                                .formatted(port, host(1));
+        Process server =
+                new ProcessBuilder(redis.split(" ", -1))
+                        .directory(directory.toFile())
+                        .redirectOutput(directory.resolve("redis.log").toFile())
+                        .start();
+        Launch launch =
+                Launch.on(directory.resolve("caller"))
+                        .with("outbound.authority=" + cluster.authority())
+                        .with("redis.server=rediss://" + host(1) + ":" + port)
+                        .with("kafka.servers=" + host(1) + ":" + cluster.kafkaPort())
+                        .with("kafka.topic=scores")
+                        .with("kafka.properties=" + directory.resolve("kafka.properties"))
+                        .with("metrics.forward.url=" + cluster.address(2) + "/api/v1/write")
+                        .with("metrics.forward.token=" + cluster.key(OTHER));
+        try (RunningServer caller = launch.startReady()) {
+            MainFlow.LEADERBOARD.runToEnd(caller.client(), "far");
+
+            Client far = cluster.client(3, OTHER);
+            Await.until(
+                    () ->
+                            far.get("/v1/topics/scores/partitions/0/messages?offset=0")
+                                    .body()
+                                    .contains("far"));
+            String keys =
+                    "redis-cli --tls --cacert tls/authority.crt -h %s -p %d KEYS *"
+                            .formatted(host(1), port);
+            Await.until(
+                    () -> Commands.run(directory, keys.split(" ", -1)).contains("leaderboard:far"));
+            Await.until(() -> far.get("/api/v1/label/job/values").body().contains("windlass"));
+        } finally {
+            server.destroyForcibly().onExit().join();
+        }
+    }
+
     private static void curl(int node, String method, String path, String body) {
         Commands.run(
                 directory,
@@ -240,10 +323,10 @@ class ProductionIT {
         return Commands.run(directory, line.split(" ", -1));
     }
 
-    private static Map<String, Object> kafka(int node) {
+    private static Map<String, Object> kafka(int node, int tenant) {
         String login =
                 "org.apache.kafka.common.security.plain.PlainLoginModule required"
-                        + " username=\"any\" password=\"%s\";".formatted(cluster.key(ONE));
+                        + " username=\"any\" password=\"%s\";".formatted(cluster.key(tenant));
         return new HashMap<>(
                 Map.of(
                         "bootstrap.servers",

@@ -17,6 +17,7 @@ import io.windlass.kernel.simulation.SimulatedDisk;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A node does not write events that other nodes may be unable to read. */
@@ -67,7 +68,7 @@ class FormatTest {
 
     @Test
     void aFeatureThatAReleaseWroteWithoutARaiseKeepsWorking() {
-        Feature<?> webhooks = new WebhooksFeature(() -> 1);
+        Feature<?> webhooks = new WebhooksFeature(() -> 1, Set.of());
         assertEquals(FormatFeature.TOO_NEW, putWebhook(webhooks, "w1"));
         assertInstanceOf(Answer.Accepted.class, putWebhook(inFirstFormat(webhooks), "w1"));
         assertEquals(2, restart(webhooks).clusterFormat(), "before it decides anything");

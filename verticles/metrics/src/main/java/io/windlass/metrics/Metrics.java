@@ -7,8 +7,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.http.handler.DescribedHandler;
+import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.listener.BodyRoom;
-import io.windlass.edge.request.Gate;
 import io.windlass.metrics.api.ApiForwarder;
 import io.windlass.metrics.api.ApiHandler;
 import io.windlass.metrics.api.MetricsHandlers;
@@ -62,8 +62,14 @@ public final class Metrics {
      * @param directory made when the first sample comes
      * @param seriesMax how many series each tenant may have
      * @param goals where samples go besides
+     * @param isLegacy whether the scrape jobs of every tenant count as the owner's
      */
-    public Metrics(Vertx vertx, Path directory, int seriesMax, RemoteOutputs.Goals goals) {
+    public Metrics(
+            Vertx vertx,
+            Path directory,
+            int seriesMax,
+            RemoteOutputs.Goals goals,
+            boolean isLegacy) {
         this.vertx = vertx;
         this.nodes = goals.nodes();
         this.forwarder = new ApiForwarder(vertx, nodes);
@@ -75,7 +81,8 @@ public final class Metrics {
         Context context = vertx.getOrCreateContext();
         Scraper.Surroundings around =
                 new Scraper.Surroundings(vertx, context, writer, stores, metadata, clock);
-        this.scrapes = new Scrapes(around, new ScrapeClient(vertx, context));
+        this.scrapes =
+                new Scrapes(around, new ScrapeClient(vertx, context, goals.egress(), isLegacy));
     }
 
     ClusterPeers nodes() {
@@ -102,10 +109,12 @@ public final class Metrics {
     /** The HTTP endpoints of metrics. */
     public List<DescribedHandler> handlers(
             Callers callers, BodyRoom bodies, NodeAlerts alerts, String version) {
-        Gate gate = new Gate(callers);
+        HttpGate gate = new HttpGate(callers);
         return new MetricsHandlers(
-                        new ApiHandler.Shared(gate, bodies, new Workers(vertx, "samples-queries")),
-                        new ApiHandler.Shared(gate, bodies, new Workers(vertx, "samples-requests")),
+                        new ApiHandler.Shared(
+                                "metrics", gate, bodies, new Workers(vertx, "samples-queries")),
+                        new ApiHandler.Shared(
+                                "metrics", gate, bodies, new Workers(vertx, "samples-requests")),
                         new MetricsHandlers.Parts(
                                 write,
                                 new QueryApi(stores, metadata, clock),

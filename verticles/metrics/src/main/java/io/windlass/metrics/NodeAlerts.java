@@ -4,8 +4,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.http.handler.DescribedHandler;
+import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.listener.BodyRoom;
-import io.windlass.edge.request.Gate;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.effect.RoundCall;
 import io.windlass.metrics.alerting.AlertRounds;
@@ -77,7 +77,7 @@ public final class NodeAlerts implements Samples {
     public List<DescribedHandler> handlers(Callers callers, BodyRoom bodies, String version) {
         Workers workers = new Workers(vertx, "alerts-requests");
         return new AlertHandlers(
-                        new ApiHandler.Shared(new Gate(callers), bodies, workers),
+                        new ApiHandler.Shared("alerts", new HttpGate(callers), bodies, workers),
                         rounds,
                         forwarder,
                         version)

@@ -1,59 +1,73 @@
 package io.windlass.edge.access;
 
-import io.windlass.kernel.endpoint.Endpoint;
-import java.util.Arrays;
-import java.util.EnumSet;
+import io.windlass.kernel.endpoint.Grant;
+import io.windlass.kernel.endpoint.KeyRing;
+import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.field.Read;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * An API key as stored in the settings, without its secret. Immutable.
+ * An API key without its secret. Immutable.
  *
- * @param id the public identifier
- * @param tenant the tenant whose data it can access, a u32
- * @param scopes its permissions
+ * @param principal its id, tenant and grants
  * @param hash the hash of id and secret
  */
-public record ApiKey(String id, int tenant, Set<Endpoint.Scope> scopes, KeyHash hash) {
-    private static final int PARTS = 4;
+public record ApiKey(Principal principal, KeyHash hash) {
+    /** A grant can have colons, so it takes all between the second and the last one. */
+    private static final Pattern LINE = Pattern.compile("([^:]*):([^:]*):(.*):([^:]*)");
 
     /**
-     * Reads {@code id:tenant:scopes:hash}, the scopes joined by {@code +}; empty if the text is
+     * Reads {@code id:tenant:grants:hash}, the grants joined by {@code +}; empty if the text is
      * something else.
      */
     public static Optional<ApiKey> read(String line) {
-        String[] parts = line.strip().split(":", -1);
-        if (parts.length != PARTS || !KeySecret.isId(parts[0])) {
+        Matcher parts = LINE.matcher(line.strip());
+        if (!parts.matches() || !KeySecret.isId(parts.group(1))) {
             return Optional.empty();
         }
-        try {
-            int tenant = Integer.parseUnsignedInt(parts[1]);
-            Set<Endpoint.Scope> scopes = EnumSet.noneOf(Endpoint.Scope.class);
-            for (String word : parts[2].split("\\+", -1)) {
-                scopes.add(scope(word).orElseThrow(IllegalArgumentException::new));
+        List<Grant> grants = new ArrayList<>();
+        for (String word : parts.group(3).split("\\+", -1)) {
+            if (!(Grant.read("", word) instanceof Read.Good<Grant> good)) {
+                return Optional.empty();
             }
-            KeyHash hash = new KeyHash(HexFormat.of().parseHex(parts[3]));
-            return Optional.of(new ApiKey(parts[0], tenant, Set.copyOf(scopes), hash));
+            grants.add(good.value());
+        }
+        try {
+            int tenant = Integer.parseUnsignedInt(parts.group(2));
+            Principal principal =
+                    new Principal(
+                            Principal.Kind.KEY,
+                            tenant,
+                            parts.group(1),
+                            List.copyOf(grants),
+                            Optional.empty(),
+                            Principal.NEVER);
+            return Optional.of(of(new KeyRing.Key(principal, parts.group(4))));
         } catch (IllegalArgumentException notAKey) {
             return Optional.empty();
         }
     }
 
+    static ApiKey of(KeyRing.Key key) {
+        return new ApiKey(key.principal(), new KeyHash(HexFormat.of().parseHex(key.hash())));
+    }
+
+    /** The public identifier. */
+    public String id() {
+        return principal.keyId();
+    }
+
     /** Formats the key as {@link #read} parses it. */
     public String line() {
         String words =
-                Arrays.stream(Endpoint.Scope.values())
-                        .filter(scopes::contains)
-                        .map(Endpoint.Scope::word)
-                        .collect(Collectors.joining("+"));
-        return id + ":" + Integer.toUnsignedString(tenant) + ":" + words + ":" + hash.text();
-    }
-
-    private static Optional<Endpoint.Scope> scope(String word) {
-        return Arrays.stream(Endpoint.Scope.values())
-                .filter(scope -> scope.word().equals(word))
-                .findFirst();
+                principal.grants().stream().map(Grant::text).collect(Collectors.joining("+"));
+        return String.join(
+                ":", id(), Integer.toUnsignedString(principal.tenant()), words, hash.text());
     }
 }

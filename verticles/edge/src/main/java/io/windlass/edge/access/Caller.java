@@ -1,33 +1,119 @@
 package io.windlass.edge.access;
 
-import io.windlass.kernel.endpoint.Access;
-import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Principal;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
-/**
- * The sender of a request. Any thread.
- *
- * @param tenant the tenant whose data it can access, a u32; 0 if the node has no keys
- * @param scopes its permissions
- * @param quota its rate limit
- * @param reach the paths it may use
- */
-public record Caller(int tenant, Set<Endpoint.Scope> scopes, Quota quota, AllowedPaths reach) {
-    /** A caller that may use all paths. */
-    public Caller(int tenant, Set<Endpoint.Scope> scopes, Quota quota) {
-        this(tenant, scopes, quota, AllowedPaths.ANYWHERE);
+/** The authenticated sender of a request or of a connection. Any thread. */
+public final class Caller {
+    private final Principal principal;
+    private final Quota quota;
+    private final AllowedPaths reach;
+    private final AuditTrail trail;
+    private volatile Lease lease;
+
+    /**
+     * The time for which credentials hold.
+     *
+     * @param token the text of the token; empty for a key
+     * @param isInForce whether the key behind them is unchanged
+     */
+    record Lease(String token, long expiresAtMillis, BooleanSupplier isInForce) {}
+
+    Caller(Principal principal, Quota quota, AllowedPaths reach, AuditTrail trail, Lease lease) {
+        this.principal = principal;
+        this.quota = quota;
+        this.reach = reach;
+        this.trail = trail;
+        this.lease = lease;
+    }
+
+    /** The node itself, when a partition calls it on behalf of {@code tenant}. */
+    public static Caller node(int tenant) {
+        return new Caller(
+                Principal.unrestricted(Principal.Kind.NODE, tenant),
+                Quota.UNLIMITED,
+                AllowedPaths.ANYWHERE,
+                AuditTrail.NONE,
+                new Lease("", Principal.NEVER, () -> true));
+    }
+
+    /** Its tenant and rights. */
+    public Principal principal() {
+        return principal;
+    }
+
+    /** The tenant whose data it can access, a u32; 0 if the node has no keys. */
+    public int tenant() {
+        return principal.tenant();
+    }
+
+    /** Its rate limit. */
+    public Quota quota() {
+        return quota;
+    }
+
+    /** The paths it may use. */
+    public AllowedPaths reach() {
+        return reach;
+    }
+
+    /** Whether it has shown no key to a node that needs one. */
+    public boolean lacksKey() {
+        return principal.grants().isEmpty() && principal.kind() == Principal.Kind.ANONYMOUS;
     }
 
     /**
-     * Whether the caller has any scope that the endpoint accepts; checked before reading the body.
+     * Whether its credentials still hold. A connection asks for each request, and while it is idle.
      */
-    public boolean mayTry(Access access) {
-        return access.scopes().stream().anyMatch(scopes::contains);
+    public boolean isValid() {
+        Lease now = lease;
+        return (now.expiresAtMillis == Principal.NEVER
+                        || System.currentTimeMillis() < now.expiresAtMillis)
+                && now.isInForce.getAsBoolean();
     }
 
-    /** Whether this request is allowed. */
-    public boolean may(Access access, Request request) {
-        return scopes.contains(access.of(request));
+    /** The end of its credentials, in milliseconds since 1970. */
+    public long expiresAtMillis() {
+        return lease.expiresAtMillis;
+    }
+
+    /** The text of the token that it holds; empty for a key. */
+    String token() {
+        return lease.token;
+    }
+
+    /**
+     * Goes on under the credentials of {@code next}. Returns false, and changes nothing, unless
+     * they have the same rights: what this caller has begun was allowed by those.
+     */
+    public boolean renew(Caller next) {
+        boolean isAlike = isAlike(next);
+        if (isAlike) {
+            lease = next.lease;
+        }
+        return isAlike;
+    }
+
+    boolean isAlike(Caller other) {
+        Principal theirs = other.principal;
+        return principal.kind() == theirs.kind()
+                && principal.tenant() == theirs.tenant()
+                && principal.user().equals(theirs.user())
+                && Set.copyOf(principal.grants()).equals(Set.copyOf(theirs.grants()))
+                && reach.equals(other.reach);
+    }
+
+    /**
+     * Adds an action to the audit trail if the caller has a key, then runs {@code then} on this
+     * loop.
+     */
+    public void record(String action, int status, Runnable then) {
+        boolean wasExecuted = status != 429 && status != 503;
+        if (wasExecuted && !principal.keyId().isEmpty()) {
+            trail.record(principal, action, status, then);
+        } else {
+            then.run();
+        }
     }
 }

@@ -1,130 +1,223 @@
 package io.windlass.edge.access;
 
-import io.windlass.kernel.endpoint.Endpoint;
-import java.util.EnumSet;
-import java.util.HashMap;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.KeyRing;
+import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.format.FormatFeature;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
-/** Authenticates callers by API key or page token. Shared by all servers of a node. Any thread. */
+/**
+ * Authenticates callers by API key, page token or JWT. Shared by all servers of a node. Any thread.
+ */
 public final class Callers {
-    private static final String SCHEME = "Bearer ";
+    /** The longest life of a page token. */
+    public static final int TOKEN_SECONDS_MAX = 3_600;
 
     /** A dummy hash, so that checking an unknown key id takes as long as checking a known one. */
     private static final KeyHash DUMMY_HASH = KeyHash.of("nobody");
 
-    private final Map<String, Entry> keys = new HashMap<>();
-    private final Caller stranger;
+    private static final Principal NOBODY =
+            new Principal(
+                    Principal.Kind.ANONYMOUS, 0, "", List.of(), Optional.empty(), Principal.NEVER);
+    private static final Principal EVERYBODY = Principal.unrestricted(Principal.Kind.ANONYMOUS, 0);
 
-    private record Entry(KeyHash hash, Caller caller) {}
+    private final KeyTable keys;
+    private final KeyLog log;
+    private final Optional<IdentityProvider> provider;
+    private final boolean isLegacy;
+    private final Quota ofStrangers;
+    private final Quota ofProvider;
+    private final RefusedCredentials refused = new RefusedCredentials();
+    private final Renewals renewals = new Renewals();
 
-    /**
-     * Accepts {@code keys}. If there are none, every caller is the default tenant with all scopes.
-     *
-     * @param quotas creates one quota per key, and one shared by anonymous callers
-     */
+    /** Accepts {@code keys} alone, and signs tokens with them. */
     public Callers(List<ApiKey> keys, Supplier<Quota> quotas) {
-        Set<Endpoint.Scope> scopes =
-                keys.isEmpty()
-                        ? EnumSet.allOf(Endpoint.Scope.class)
-                        : EnumSet.noneOf(Endpoint.Scope.class);
-        this.stranger = new Caller(0, scopes, quotas.get());
-        for (ApiKey key : keys) {
-            Caller caller = new Caller(key.tenant(), granted(key), quotas.get());
-            this.keys.put(key.id(), new Entry(key.hash(), caller));
-        }
+        this(keys, quotas, KeyLog.NONE, Optional.empty(), true);
     }
 
-    /** The scope {@code write} includes {@code score}. */
-    private static Set<Endpoint.Scope> granted(ApiKey key) {
-        Set<Endpoint.Scope> granted = EnumSet.copyOf(key.scopes());
-        if (granted.contains(Endpoint.Scope.WRITE)) {
-            granted.add(Endpoint.Scope.SCORE);
-        }
-        return Set.copyOf(granted);
+    /**
+     * Accepts {@code keys} and those of {@code log}. If {@code keys} is empty, a caller without a
+     * key is tenant 0 with all scopes.
+     *
+     * @param quotas creates one quota per key, one for anonymous callers and one for all JWTs
+     * @param isLegacy whether the rules of the first two releases hold: every {@code operate} key
+     *     runs the cluster, and a key signs tokens until the cluster has a secret
+     */
+    public Callers(
+            List<ApiKey> keys,
+            Supplier<Quota> quotas,
+            KeyLog log,
+            Optional<IdentityProvider> provider,
+            boolean isLegacy) {
+        this.ofStrangers = quotas.get();
+        this.ofProvider = quotas.get();
+        this.keys = new KeyTable(keys, log, quotas);
+        this.log = log;
+        this.provider = provider;
+        this.isLegacy = isLegacy;
+    }
+
+    /** Replaces the keys of the settings; connections of those that changed end. */
+    public void configure(List<ApiKey> configured) {
+        keys.configure(configured);
+    }
+
+    /** Whether a request needs no key. */
+    public boolean isOpen() {
+        return keys.isOpen();
+    }
+
+    /** Whether the keys on the log are known. Before that, unknown credentials may be valid. */
+    public boolean isReady() {
+        return log.ring().isPresent();
+    }
+
+    /** The count and the log of refused credentials. */
+    public RefusedCredentials refused() {
+        return refused;
+    }
+
+    /** The tokens that have just replaced others. */
+    public Renewals renewals() {
+        return renewals;
     }
 
     /** The anonymous caller: it has all scopes if the node has no keys, and none otherwise. */
     public Caller stranger() {
-        return stranger;
+        boolean isOpen = isOpen();
+        return new Caller(
+                isOpen ? EVERYBODY : NOBODY,
+                ofStrangers,
+                AllowedPaths.ANYWHERE,
+                log,
+                new Caller.Lease("", Principal.NEVER, () -> isOpen == isOpen()));
     }
 
-    /**
-     * Authenticates an {@code Authorization} header; empty if a required key is missing or invalid.
-     */
-    public Optional<Caller> find(Optional<String> authorization) {
-        if (keys.isEmpty()) {
-            return Optional.of(stranger);
-        }
-        return authorization.flatMap(Callers::bearer).flatMap(KeySecret::read).flatMap(this::of);
-    }
-
-    /** Authenticates a request by its page token, or else by its key; empty if that fails. */
+    /** Authenticates a request; empty if its credentials are invalid, or needed and missing. */
     public Optional<Caller> find(Credentials credentials) {
-        Optional<String> token = credentials.token();
-        return token.isPresent()
-                ? ofToken(token.get(), System.currentTimeMillis())
-                : find(credentials.authorization());
+        if (credentials.token().isPresent()) {
+            return ofToken(credentials.token().get());
+        }
+        String bearer = credentials.bearer().orElse("");
+        return credentials.hasToken() ? ofToken(bearer).or(this::ifOpen) : ofKey(bearer);
+    }
+
+    /** Authenticates a key; empty if it is invalid and the node needs one. */
+    public Optional<Caller> ofKey(String text) {
+        return KeySecret.read(text).flatMap(this::of).or(this::ifOpen);
+    }
+
+    private Optional<Caller> ifOpen() {
+        return isOpen() ? Optional.of(stranger()) : Optional.empty();
+    }
+
+    private Optional<Caller> of(KeySecret secret) {
+        Optional<KeyTable.Entry> entry = keys.find(secret.id());
+        boolean matches =
+                secret.hash().equals(entry.isPresent() ? entry.get().key.hash() : DUMMY_HASH);
+        return entry.filter(any -> matches)
+                .flatMap(key -> caller(key, key.key.principal(), AllowedPaths.ANYWHERE, ""));
+    }
+
+    private Optional<Caller> caller(
+            KeyTable.Entry key, Principal principal, AllowedPaths reach, String token) {
+        Caller.Lease lease =
+                new Caller.Lease(token, principal.expiresAtMillis(), () -> keys.has(key));
+        return Optional.of(new Caller(principal, key.quota, reach, log, lease))
+                .filter(Caller::isValid);
+    }
+
+    /** Authenticates a page token or a JWT; empty if it is forged or has ended. */
+    public Optional<Caller> ofToken(String text) {
+        Optional<String> keyId = PageToken.keyId(text);
+        if (keyId.isEmpty()) {
+            return provider.flatMap(
+                            one ->
+                                    one.verify(text)
+                                            .map(
+                                                    user ->
+                                                            new Caller(
+                                                                    user,
+                                                                    ofProvider,
+                                                                    AllowedPaths.ANYWHERE,
+                                                                    log,
+                                                                    new Caller.Lease(
+                                                                            text,
+                                                                            user.expiresAtMillis(),
+                                                                            () -> true))))
+                    .filter(Caller::isValid);
+        }
+        return keyId.flatMap(keys::find)
+                .flatMap(
+                        key ->
+                                verify(text, key.key)
+                                        .flatMap(
+                                                token ->
+                                                        caller(
+                                                                key,
+                                                                token.principal(
+                                                                        key.key.principal()),
+                                                                token.reach(),
+                                                                text)));
     }
 
     /**
-     * Issues a token for a web page.
-     *
-     * @param authorization the {@code Authorization} header with the issuing key
-     * @param scopes the scopes to grant
-     * @param reach the paths for which the token is valid
-     * @param expiresAt in seconds since 1970
-     * @return empty if the key is invalid or lacks one of {@code scopes}
+     * Tokens that a key has signed stay valid for one lifetime after the cluster got its secret.
      */
-    public Optional<String> token(
-            Optional<String> authorization,
-            Set<Endpoint.Scope> scopes,
-            AllowedPaths reach,
-            long expiresAt) {
-        return authorization
-                .flatMap(Callers::bearer)
-                .flatMap(KeySecret::read)
-                .filter(key -> of(key).filter(one -> one.scopes().containsAll(scopes)).isPresent())
-                .map(key -> new PageToken(key.id(), expiresAt, scopes, reach).text(key.hash()));
+    private Optional<PageToken> verify(String text, ApiKey key) {
+        KeyRing ring = keys.ring();
+        boolean hasSecret = !ring.secret().isEmpty();
+        long ageSeconds =
+                TimeUnit.MILLISECONDS.toSeconds(
+                        System.currentTimeMillis() - ring.secretSinceMillis());
+        Optional<PageToken> token =
+                hasSecret ? PageToken.read(text, signer(ring, key)) : Optional.empty();
+        return token.isEmpty() && isLegacy && (!hasSecret || ageSeconds < TOKEN_SECONDS_MAX)
+                ? PageToken.read(text, key.hash()::sign)
+                : token;
     }
 
-    /** Authenticates a page token; empty if it has expired or no known key signed it. */
-    Optional<Caller> ofToken(String text, long nowMillis) {
-        Optional<Entry> entry = PageToken.keyId(text).map(keys::get);
-        return entry.flatMap(key -> PageToken.read(text, key.hash))
-                .filter(token -> nowMillis < TimeUnit.SECONDS.toMillis(token.expiresAt()))
-                .map(token -> of(entry.orElseThrow().caller, token));
+    /** A signature needs both the secret, which is on the log, and the hash of the key. */
+    private static Function<String, byte[]> signer(KeyRing ring, ApiKey key) {
+        return text -> key.hash().sign(ring.secret() + text);
     }
 
-    /** The holder of a key can sign any claims, so a token keeps only the scopes of its key. */
-    private static Caller of(Caller owner, PageToken token) {
-        Set<Endpoint.Scope> scopes =
-                token.scopes().stream()
-                        .filter(owner.scopes()::contains)
-                        .collect(Collectors.toUnmodifiableSet());
-        return new Caller(owner.tenant(), scopes, owner.quota(), token.reach());
+    /**
+     * Signs a token; the first one gives the cluster its secret. Calls one of the two callbacks, on
+     * this loop.
+     */
+    public void sign(PageToken token, Consumer<String> onSigned, Consumer<Answer> onRefusal) {
+        ApiKey key = keys.find(token.keyId()).orElseThrow().key;
+        if (!keys.ring().secret().isEmpty()) {
+            onSigned.accept(token.text(signer(keys.ring(), key)));
+            return;
+        }
+        log.setTokenSecret(
+                answer -> {
+                    if (!keys.ring().secret().isEmpty()) {
+                        onSigned.accept(token.text(signer(keys.ring(), key)));
+                    } else if (isLegacy
+                            && FormatFeature.TOO_NEW.equals(answer)
+                            && token.user().isEmpty()) {
+                        // Older nodes verify only these, and would not limit one to its user.
+                        onSigned.accept(token.text(key.hash()::sign));
+                    } else {
+                        onRefusal.accept(
+                                answer instanceof Answer.Accepted ? SharedTable.STALE : answer);
+                    }
+                });
     }
 
-    /** Authenticates a key given without the {@code Bearer} prefix; empty if it is invalid. */
-    public Optional<Caller> ofKey(String key) {
-        return keys.isEmpty() ? Optional.of(stranger) : KeySecret.read(key).flatMap(this::of);
-    }
-
-    private Optional<Caller> of(KeySecret key) {
-        Entry entry = keys.get(key.id());
-        boolean matches = key.hash().equals(entry == null ? DUMMY_HASH : entry.hash);
-        return matches && entry != null ? Optional.of(entry.caller) : Optional.empty();
-    }
-
-    /** RFC 6750, section 2.1; the scheme is case-insensitive (RFC 9110, section 11.1). */
-    private static Optional<String> bearer(String authorization) {
-        return authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
-                ? Optional.of(authorization.substring(SCHEME.length()).strip())
-                : Optional.empty();
+    /** Whether {@code operator}, who has the scope {@code operate}, may run the cluster. */
+    public boolean mayRunCluster(Principal operator) {
+        return operator.isOwner()
+                || isLegacy
+                || (isReady() && !keys.hasOwner(System.currentTimeMillis()));
     }
 }

@@ -36,13 +36,8 @@ public final class KeyHash {
         return Hmac.of(bytes, text);
     }
 
-    /** Verifies a signature made by {@link #sign}. */
-    boolean hasSigned(String text, byte[] signature) {
-        return MessageDigest.isEqual(sign(text), signature);
-    }
-
     /** 64 hexadecimal digits. */
-    String text() {
+    public String text() {
         return HexFormat.of().formatHex(bytes);
     }
 

@@ -50,14 +50,15 @@ public record KeySecret(String id, String secret) {
     }
 
     /**
-     * Returns the settings entry for this key; empty if {@code tenant} or {@code scopes} is
+     * Returns the settings entry for this key; empty if {@code tenant} or {@code grants} is
      * invalid.
      */
-    public Optional<ApiKey> key(String tenant, String scopes) {
-        return ApiKey.read(String.join(":", id, tenant, scopes, hash().text()));
+    public Optional<ApiKey> key(String tenant, String grants) {
+        return ApiKey.read(String.join(":", id, tenant, grants, hash().text()));
     }
 
-    KeyHash hash() {
+    /** The hash that verifies this key. */
+    public KeyHash hash() {
         return KeyHash.of(id + "_" + secret);
     }
 

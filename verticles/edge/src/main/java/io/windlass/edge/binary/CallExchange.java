@@ -24,7 +24,7 @@ final class CallExchange {
     void serve(EndpointCall<?> endpoint, Caller caller, ByteBuf body, int bodyBytesMax) {
         answer.attempt(
                 () ->
-                        Gate.refuse(caller, endpoint.endpoint().access())
+                        Gate.refuse(caller, endpoint.permission())
                                 .or(endpoint::refusal)
                                 .or(() -> tooLarge(body, bodyBytesMax))
                                 .or(() -> serve(endpoint, caller, body))
@@ -36,7 +36,7 @@ final class CallExchange {
         byte[] object = ByteBufUtil.getBytes(body);
         return endpoint.serve(
                 caller,
-                endpoint.reader().readAll(caller.tenant(), object),
+                endpoint.reader().readAll(caller.principal(), object),
                 reply -> answer.attempt(() -> answer.accept(CallAnswers.of(reply))));
     }
 

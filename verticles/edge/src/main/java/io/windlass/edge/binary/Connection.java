@@ -215,6 +215,7 @@ final class Connection implements Session.Line, ClientPort.Client {
 
     @Override
     public void look(long nowNanos) {
+        session.ended().ifPresent(this::end);
         long idleNanos = nowNanos - idleSinceNanos;
         if (hasEnded) {
             if (!isClosed && idleNanos > LINGER.toNanos()) {
@@ -238,6 +239,11 @@ final class Connection implements Session.Line, ClientPort.Client {
         if (waited > limit.toNanos()) {
             end(new Breach(ProtocolError.TIMED_OUT, why));
         }
+    }
+
+    @Override
+    public String address() {
+        return socket.remoteAddress().hostAddress();
     }
 
     private Channel channel() {

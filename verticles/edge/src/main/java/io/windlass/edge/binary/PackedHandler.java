@@ -9,6 +9,7 @@ import io.windlass.edge.listener.OneAnswer;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.partition.Service;
@@ -22,10 +23,11 @@ import java.util.Optional;
  * Serves packed commands of one kind. Any thread.
  *
  * @param feature the feature that owns the commands
+ * @param system its name in grants
  * @param kind their layout
  * @param service executes them
  */
-record PackedHandler<S>(Feature<S> feature, PackedKind<S> kind, Service service) {
+record PackedHandler<S>(Feature<S> feature, String system, PackedKind<S> kind, Service service) {
 
     /** Receives the results of a frame. */
     @FunctionalInterface
@@ -51,7 +53,9 @@ record PackedHandler<S>(Feature<S> feature, PackedKind<S> kind, Service service)
                             && reply(type.get()).itemBytes() == kind.resultBytes(),
                     "no frames are laid out for the packed kind " + kind.number());
             PackedHandler<?> other =
-                    handlers.put(kind.number(), new PackedHandler<>(feature, kind, service));
+                    handlers.put(
+                            kind.number(),
+                            new PackedHandler<>(feature, feature.access().system(), kind, service));
             Invariant.hold(other == null, "two packed kinds have the number " + kind.number());
         }
     }
@@ -61,8 +65,18 @@ record PackedHandler<S>(Feature<S> feature, PackedKind<S> kind, Service service)
         return FrameType.of(type.number() + 1).orElseThrow();
     }
 
+    /** Packed commands have handles in place of names, so a grant with a prefix does not do. */
     boolean admits(Caller caller) {
-        return caller.scopes().contains(kind.access());
+        return may(caller, kind.access());
+    }
+
+    /** Explains why {@link #admits} refuses {@code caller}. */
+    String refusal(Caller caller) {
+        return Permission.lacks(caller.principal(), system, kind.access(), List.of());
+    }
+
+    private boolean may(Caller caller, Endpoint.Scope scope) {
+        return caller.principal().may(system, scope, "");
     }
 
     /**
@@ -94,7 +108,7 @@ record PackedHandler<S>(Feature<S> feature, PackedKind<S> kind, Service service)
     }
 
     private boolean serve(Caller caller, byte[] commands, OneAnswer<byte[]> answer) {
-        boolean reads = caller.scopes().contains(Endpoint.Scope.READ);
+        boolean reads = may(caller, Endpoint.Scope.READ);
         Optional<Packed<S>> opened =
                 kind.opener().open(new Packed.Caller(caller.tenant(), reads), commands);
         if (opened.isEmpty()) {

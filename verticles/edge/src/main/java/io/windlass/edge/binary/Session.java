@@ -5,6 +5,8 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.access.Callers;
+import io.windlass.edge.access.RefusedCredentials;
+import io.windlass.edge.request.Gate;
 import java.util.Map;
 import java.util.Optional;
 
@@ -41,6 +43,9 @@ final class Session implements FrameSplitter.Receiver {
         /** Sends an ERROR frame and closes the connection. */
         void end(Breach why);
 
+        /** The address of the client. */
+        String address();
+
         /** Closes the connection without an ERROR frame. */
         void end();
     }
@@ -62,6 +67,12 @@ final class Session implements FrameSplitter.Receiver {
     /** Whether the HELLO handshake has succeeded. */
     boolean isGreeted() {
         return greeted.isPresent();
+    }
+
+    /** The reason to end the connection, if its key has expired or was deleted. */
+    Optional<Breach> ended() {
+        return greeted.filter(caller -> !caller.isValid())
+                .flatMap(caller -> breach(ProtocolError.UNAUTHORIZED, Gate.ENDED.detail()));
     }
 
     /** The number of requests without an answer. */
@@ -105,7 +116,13 @@ final class Session implements FrameSplitter.Receiver {
             return malformed(header);
         }
         Optional<Caller> caller = callers.ofKey(hello.get().key());
+        if (caller.isEmpty() && !callers.isReady()) {
+            // The key may be on the log; a client tries again after a plain close.
+            line.end();
+            return Optional.empty();
+        }
         if (caller.isEmpty()) {
+            callers.refused().add(RefusedCredentials.Port.BINARY, line.address());
             return breach(ProtocolError.UNAUTHORIZED, "send a key of this node in HELLO");
         }
         greeted = caller;
@@ -144,6 +161,9 @@ final class Session implements FrameSplitter.Receiver {
     }
 
     private Optional<Breach> request(Caller caller, FrameHeader header, ByteBuf payload) {
+        if (!caller.isValid()) {
+            return ended();
+        }
         if (header.tenant() != caller.tenant()) {
             return breach(
                     ProtocolError.WRONG_TENANT,
@@ -225,9 +245,7 @@ final class Session implements FrameSplitter.Receiver {
     private static Optional<Breach> checkScope(Caller caller, PackedHandler<?> handler) {
         return handler.admits(caller)
                 ? Optional.empty()
-                : breach(
-                        ProtocolError.UNAUTHORIZED,
-                        "the key does not have the scope " + handler.kind().access().word());
+                : breach(ProtocolError.UNAUTHORIZED, handler.refusal(caller));
     }
 
     private Optional<Breach> take(int cost) {

@@ -6,15 +6,36 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Directory operations that survive a power failure. */
 final class Directories {
+    private static final Logger LOG = LoggerFactory.getLogger(Directories.class);
+    private static final int STICKY = 1 << 9;
+
     private Directories() {}
 
     /** Makes the names inside a directory durable. */
     static void sync(Path directory) throws IOException {
         try (FileChannel channel = FileChannels.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
+        }
+    }
+
+    /**
+     * Keeps other users of the host out of a directory. A shared one, such as {@code /tmp}, and one
+     * of another user stay as they are.
+     */
+    static void makePrivate(Path directory) {
+        try {
+            if (((Integer) Files.getAttribute(directory, "unix:mode") & STICKY) == 0) {
+                Files.setPosixFilePermissions(
+                        directory, PosixFilePermissions.fromString("rwx------"));
+            }
+        } catch (IOException | UnsupportedOperationException e) {
+            LOG.warn("other users may be able to read {}: {}", directory, e.toString());
         }
     }
 

@@ -63,6 +63,7 @@ public final class FileDisk implements Disk, Closeable {
     public static FileDisk open(Path root, long fillBytesPerSecond) throws IOException {
         Directories.make(root);
         DirectoryLock lock = DirectoryLock.take(root);
+        Directories.makePrivate(root);
         ZeroFiller filler = new ZeroFiller(fillBytesPerSecond);
         try {
             return new FileDisk(root, lock, filler, PageChannels.in(root));

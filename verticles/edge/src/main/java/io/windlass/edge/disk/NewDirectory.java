@@ -57,6 +57,7 @@ public final class NewDirectory implements CopyTarget, Closeable {
         }
         Directories.make(place.getParent());
         Files.createDirectory(temporary);
+        Directories.makePrivate(temporary);
         return new NewDirectory(place, temporary);
     }
 

@@ -1,8 +1,8 @@
 package io.windlass.edge.http;
 
-import io.vertx.core.net.SocketAddress;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.net.SocketAddress;
 import io.windlass.edge.http.connection.HttpSizes;
 import io.windlass.edge.http.connection.HttpTimes;
 import io.windlass.edge.http.socket.StreamLimits;
@@ -20,13 +20,15 @@ import java.util.concurrent.TimeUnit;
  * @param sizes the size and connection limits
  * @param times the timeouts
  * @param stream the limits of each WebSocket
+ * @param origins the sites whose pages may call without a token, such as {@code https://a.example}
  */
 public record HttpSettings(
         Address address,
         Optional<TlsFiles> tls,
         HttpSizes sizes,
         HttpTimes times,
-        StreamLimits stream) {
+        StreamLimits stream,
+        List<String> origins) {
     private static final int CHUNK_BYTES_MAX = 64 * 1_024;
     private static final int CLOSING_SECONDS = 2;
     private static final int PROTOCOL = 1;
@@ -39,12 +41,13 @@ public record HttpSettings(
                 Optional.empty(),
                 HttpSizes.USUAL,
                 HttpTimes.USUAL,
-                StreamLimits.USUAL);
+                StreamLimits.USUAL,
+                List.of());
     }
 
     SocketAddress socket() {
- return address.socket(PROTOCOL);
-}
+        return address.socket(PROTOCOL);
+    }
 
     HttpServerOptions options() {
         HttpServerOptions options =

@@ -38,7 +38,6 @@ public final class HttpVerticle extends VerticleBase {
     private final Connections connections;
     private final Conversations conversations;
     private final PathTrie<HttpHandler> handlers = new PathTrie<>();
-    private final RequestRouter router;
     private Optional<HttpServer> server = Optional.empty();
     private int port;
 
@@ -62,9 +61,9 @@ public final class HttpVerticle extends VerticleBase {
         this.service = service;
         this.status = status;
         this.shared = shared;
-        this.router = new RequestRouter(handlers, shared, service);
         this.connections =
-                new Connections(shared.connections(), settings.sizes(), settings.times());
+                new Connections(
+                        shared.connections(), settings.sizes(), settings.times(), shared.callers());
         this.conversations =
                 new Conversations(service, shared, connections, settings.stream().messageBytes());
     }
@@ -76,15 +75,16 @@ public final class HttpVerticle extends VerticleBase {
                 new FeatureHandlers(
                         service, shared, connections, conversations, new HeavyWork(vertx), body);
         features.forEach(feature -> ofFeatures.add(feature, handlers));
-        new NodePages(vertx, status, shared, features).addTo(handlers, connections);
-        new DocsPages(vertx, status, features, shared.more()).addTo(handlers);
-        handlers.add(
+        RequestRouter router =
+                new RequestRouter(vertx, handlers, shared, service, settings.origins());
+        new NodePages(vertx, status, shared, features).addTo(router, connections);
+        new DocsPages(vertx, status, features, shared.more()).addTo(router);
+        router.add(
                 "GET",
                 "/v1/stream",
                 new StreamHandler(handlers, shared.callers(), settings.stream(), connections));
         shared.more()
-                .forEach(
-                        one -> handlers.add(one.path().method(), one.path().path(), one.handler()));
+                .forEach(one -> router.add(one.path().method(), one.path().path(), one.handler()));
         vertx.setPeriodic(connections.lookMillis(), turn -> connections.look(System.nanoTime()));
         return vertx.createHttpServer(settings.options())
                 .connectionHandler(connections::opened)

@@ -66,10 +66,7 @@ final class ClusterApis<S> {
             call.answer(metadata(call, List.of(), Set.of()));
             return;
         }
-        boolean makes =
-                asked.allowAutoTopicCreation()
-                        && call.session().caller().scopes().contains(Scope.OPERATE);
-        find(call, names, makes);
+        find(call, names, asked.allowAutoTopicCreation());
     }
 
     private void find(WireCall call, List<String> names, boolean makes) {
@@ -78,24 +75,42 @@ final class ClusterApis<S> {
                 desk.broker().topics(call.tenant(), names, found),
                 reply -> {
                     Set<String> missing = new LinkedHashSet<>(names);
-                    found.all().forEach(topic -> missing.remove(topic.name()));
+                    List<Broker.TopicTerms> shown =
+                            found.all().stream()
+                                    .filter(
+                                            topic ->
+                                                    WireAccess.maySee(
+                                                            call.principal(), topic.name()))
+                                    .toList();
+                    shown.forEach(topic -> missing.remove(topic.name()));
+                    List<String> made =
+                            missing.stream()
+                                    .filter(
+                                            name ->
+                                                    makes
+                                                            && TopicApis.isName(name)
+                                                            && call.principal()
+                                                                    .may(
+                                                                            WireAccess.QUEUE,
+                                                                            Scope.OPERATE,
+                                                                            name))
+                                    .toList();
                     if (!reply.isAccepted()) {
                         // Clients retry after an answer without brokers. They would treat a topic
                         // that is missing from an ordinary answer as deleted.
                         call.attempt(() -> call.answer(new MetadataResponseData()));
-                    } else if (makes && !missing.isEmpty()) {
-                        call.attempt(() -> make(call, names, missing));
+                    } else if (!made.isEmpty()) {
+                        call.attempt(() -> make(call, names, made));
                     } else {
-                        call.attempt(() -> call.answer(metadata(call, found.all(), missing)));
+                        call.attempt(() -> call.answer(metadata(call, shown, missing)));
                     }
                 });
     }
 
     /** Creates the topics that a client writes to, as Kafka's automatic creation does. */
-    private void make(WireCall call, List<String> names, Set<String> missing) {
+    private void make(WireCall call, List<String> names, List<String> missing) {
         desk.submitAll(
                 missing.stream()
-                        .filter(TopicApis::isName)
                         .map(
                                 name ->
                                         Read.good(
@@ -107,7 +122,7 @@ final class ClusterApis<S> {
                                                                 Optional.empty(),
                                                                 Optional.empty())))
                         .toList(),
-                replies -> find(call, names, false));
+                replies -> call.record(missing, replies, () -> find(call, names, false)));
     }
 
     private MetadataResponseData metadata(
@@ -127,10 +142,11 @@ final class ClusterApis<S> {
                 new MetadataResponseData.MetadataResponseTopicCollection();
         found.forEach(topic -> topics.add(topic(call, topic, there)));
         for (String name : missing) {
-            Errors error =
-                    TopicApis.isName(name)
+            Errors absent =
+                    WireAccess.maySee(call.principal(), name)
                             ? Errors.UNKNOWN_TOPIC_OR_PARTITION
-                            : Errors.INVALID_TOPIC_EXCEPTION;
+                            : Errors.TOPIC_AUTHORIZATION_FAILED;
+            Errors error = TopicApis.isName(name) ? absent : Errors.INVALID_TOPIC_EXCEPTION;
             topics.add(new MetadataResponseTopic().setName(name).setErrorCode(error.code()));
         }
         return new MetadataResponseData()

@@ -109,10 +109,15 @@ final class GroupApis<S> {
                                                         .setErrorCode(
                                                                 WireErrors.ofGroup(reply.answer())
                                                                         .code())
-                                                        .setGroups(
-                                                                found.all().stream()
-                                                                        .map(GroupApis::listed)
-                                                                        .toList()))));
+                                                        .setGroups(listed(call, found.all())))));
+    }
+
+    private static List<ListGroupsResponseData.ListedGroup> listed(
+            WireCall call, List<GroupState> groups) {
+        return groups.stream()
+                .filter(group -> call.principal().may(WireAccess.QUEUE, Scope.READ, group.name()))
+                .map(GroupApis::listed)
+                .toList();
     }
 
     private static ListGroupsResponseData.ListedGroup listed(GroupState group) {
@@ -146,7 +151,10 @@ final class GroupApis<S> {
                             new DeleteGroupsResponseData.DeletableGroupResult()
                                     .setGroupId(name)
                                     .setErrorCode(error.code()));
-                    call.attempt(() -> delete(call, names.subList(1, names.size()), results));
+                    call.record(
+                            name,
+                            reply,
+                            () -> delete(call, names.subList(1, names.size()), results));
                 });
     }
 }

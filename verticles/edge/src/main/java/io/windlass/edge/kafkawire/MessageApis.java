@@ -66,6 +66,9 @@ final class MessageApis<S> {
 
     private Read<Verb.Intent<S>> append(
             WireCall call, String topic, ProduceRequestData.PartitionProduceData part) {
+        if (!call.principal().may(WireAccess.QUEUE, Scope.WRITE, topic)) {
+            return Read.bad(Malformed.FORBIDDEN, "", "the key may not write to this topic");
+        }
         if (!(part.records() instanceof MemoryRecords records) || part.index() < 0) {
             return new Read.Bad<>(new Malformed(NO_BATCH, "", "there are no records"));
         }

@@ -18,7 +18,7 @@ final class SaslApis {
 
     static List<WireApi> all() {
         return List.of(
-                new WireApi(ApiKeys.SASL_HANDSHAKE, 1, 1, Optional.empty(), SaslApis::handshake),
+                new WireApi(ApiKeys.SASL_HANDSHAKE, 0, 1, Optional.empty(), SaslApis::handshake),
                 new WireApi(
                         ApiKeys.SASL_AUTHENTICATE, 0, 2, Optional.empty(), SaslApis::authenticate));
     }
@@ -26,6 +26,9 @@ final class SaslApis {
     private static void handshake(WireCall call) {
         String mechanism = call.data(SaslHandshakeRequestData.class).mechanism();
         Errors error = PLAIN.equals(mechanism) ? Errors.NONE : Errors.UNSUPPORTED_SASL_MECHANISM;
+        if (error == Errors.NONE && call.version() == 0) {
+            call.session().expectRawToken();
+        }
         call.answer(
                 new SaslHandshakeResponseData()
                         .setErrorCode(error.code())
@@ -34,13 +37,22 @@ final class SaslApis {
 
     private static void authenticate(WireCall call) {
         byte[] bytes = call.data(SaslAuthenticateRequestData.class).authBytes();
-        String words = new String(bytes, StandardCharsets.UTF_8);
-        String key = words.substring(words.lastIndexOf('\0') + 1);
         SaslAuthenticateResponseData answer = new SaslAuthenticateResponseData();
-        if (!call.session().authenticate(key)) {
+        if (!authenticate(call.session(), bytes)) {
+            if (!call.session().knowsAllKeys()) {
+                call.session().hangUp();
+                call.end();
+                return;
+            }
             answer.setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())
                     .setErrorMessage("unknown key: use an API key of the node as the password");
         }
         call.answer(answer);
+    }
+
+    /** Authenticates by a PLAIN message, whose last part is the password. */
+    static boolean authenticate(WireSession session, byte[] message) {
+        String words = new String(message, StandardCharsets.UTF_8);
+        return session.authenticate(words.substring(words.lastIndexOf('\0') + 1));
     }
 }

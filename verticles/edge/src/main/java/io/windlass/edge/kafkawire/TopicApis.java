@@ -200,7 +200,7 @@ final class TopicApis<S> {
     }
 
     /**
-     * Submits one command for each item.
+     * Submits one command for each topic of the request, in its order.
      *
      * @param isDry whether the client only wants validation
      * @param trouble returns the error of an item that is invalid from the start
@@ -214,13 +214,17 @@ final class TopicApis<S> {
             Function<T, Verb.Intent<S>> intent,
             BiConsumer<T, Errors> teller,
             Runnable end) {
+        List<String> all = RequestNames.topics(call).toList();
+        List<String> names = new ArrayList<>();
         List<T> open = new ArrayList<>();
-        for (T item : items) {
+        for (int i = 0; i < items.size(); i++) {
+            T item = items.get(i);
             Errors known = trouble.apply(item);
             if (isDry || known != Errors.NONE) {
                 teller.accept(item, known);
             } else {
                 open.add(item);
+                names.add(all.get(i));
             }
         }
         desk.submitAll(
@@ -229,7 +233,7 @@ final class TopicApis<S> {
                     for (int i = 0; i < replies.size(); i++) {
                         teller.accept(open.get(i), WireErrors.of(replies.get(i).answer()));
                     }
-                    call.attempt(end);
+                    call.record(names, replies, end);
                 });
     }
 }

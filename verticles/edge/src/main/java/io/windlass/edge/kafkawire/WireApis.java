@@ -91,10 +91,12 @@ final class WireApis {
     void serve(List<WireCall> calls) {
         WireCall first = calls.get(0);
         WireApi api = all.get(first.key());
+        Errors refusal =
+                api.scope().map(scope -> WireAccess.refusal(first, scope)).orElse(Errors.NONE);
         if (!api.has(first.version())) {
             first.answerOldest(versions(Errors.UNSUPPORTED_VERSION));
-        } else if (isRefused(first.session(), api)) {
-            calls.forEach(call -> call.refuse(Errors.CLUSTER_AUTHORIZATION_FAILED));
+        } else if (refusal != Errors.NONE) {
+            calls.forEach(call -> call.refuse(refusal));
         } else if (calls.size() == 1) {
             first.attempt(() -> api.server().accept(first));
         } else {
@@ -109,10 +111,6 @@ final class WireApis {
         } catch (RuntimeException broken) {
             throw new InvalidRequestException("a request that cannot be read", broken);
         }
-    }
-
-    private static boolean isRefused(WireSession session, WireApi api) {
-        return api.scope().filter(scope -> !session.caller().scopes().contains(scope)).isPresent();
     }
 
     private void versions(WireCall call) {

@@ -1,6 +1,8 @@
 package io.windlass.edge.kafkawire;
 
 import io.windlass.edge.listener.InternalErrors;
+import io.windlass.edge.request.Problem;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.partition.Reply;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -41,6 +43,39 @@ final class WireCall {
 
     int tenant() {
         return session.caller().tenant();
+    }
+
+    Principal principal() {
+        return session.caller().principal();
+    }
+
+    /**
+     * Adds a change of the topic or group {@code name} to the audit trail, then runs {@code then}.
+     */
+    void record(String name, Reply reply, Runnable then) {
+        session.caller()
+                .record(
+                        "kafka " + key().name + " " + name,
+                        Problem.statusOf(reply.answer()),
+                        () -> attempt(then));
+    }
+
+    /**
+     * Records the changes of {@code names}, which have the {@code replies}, then runs {@code then}.
+     */
+    void record(List<String> names, List<Reply> replies, Runnable then) {
+        int[] open = {names.size() + 1};
+        Runnable countDown =
+                () -> {
+                    open[0]--;
+                    if (open[0] == 0) {
+                        then.run();
+                    }
+                };
+        for (int i = 0; i < names.size(); i++) {
+            record(names.get(i), replies.get(i), countDown);
+        }
+        attempt(countDown);
     }
 
     ApiKeys key() {

@@ -48,7 +48,8 @@ final class WireConnection implements ClientPort.Client {
                 new WireSession(
                         shared.callers(),
                         socket.localAddress().hostAddress(),
-                        socket.localAddress().port());
+                        socket.localAddress().port(),
+                        socket.remoteAddress().hostAddress());
     }
 
     /** Begins to read. */
@@ -85,7 +86,7 @@ final class WireConnection implements ClientPort.Client {
         boolean isStill = frames.count() > 0 && frames.count() == seenBytes && !isPaused;
         stillLooks = isStill ? stillLooks + 1 : 0;
         seenBytes = frames.count();
-        if (stillLooks >= STILL_LOOKS) {
+        if (stillLooks >= STILL_LOOKS || session.hasEnded()) {
             socket.close();
         }
     }
@@ -95,7 +96,9 @@ final class WireConnection implements ClientPort.Client {
         try {
             while (!hasEnded && bytes.isReadable()) {
                 Optional<ByteBuffer> frame = frames.take(bytes);
-                if (frame.isPresent()) {
+                if (frame.isPresent() && session.takeRawToken()) {
+                    logIn(frame.get());
+                } else if (frame.isPresent()) {
                     enqueue(frame.get());
                 } else {
                     keepRoom();
@@ -124,6 +127,17 @@ final class WireConnection implements ClientPort.Client {
         }
     }
 
+    /** Answers a bare SASL token with an empty one; the protocol has no error but a close. */
+    private void logIn(ByteBuffer token) {
+        shared.room().giveBack(room);
+        room = 0;
+        if (SaslApis.authenticate(session, MemberApis.bytes(token))) {
+            send(ByteBuffer.allocate(0));
+        } else {
+            socket.close();
+        }
+    }
+
     /** Queues a request, which keeps its memory until it is answered. */
     private void enqueue(ByteBuffer frame) {
         int held = room;
@@ -143,7 +157,7 @@ final class WireConnection implements ClientPort.Client {
 
     /** A producer with {@code acks=0} may close before its last batches are served. */
     private void serve(List<WireCall> next) {
-        if (hasEnded && next.get(0).key() != ApiKeys.PRODUCE) {
+        if (session.hasEnded() || (hasEnded && next.get(0).key() != ApiKeys.PRODUCE)) {
             next.forEach(WireCall::end);
         } else {
             apis.serve(next);
@@ -151,7 +165,7 @@ final class WireConnection implements ClientPort.Client {
     }
 
     private void send(ByteBuffer bytes) {
-        if (hasEnded) {
+        if (hasEnded || session.hasEnded()) {
             return;
         }
         int count = bytes.remaining();
@@ -166,6 +180,9 @@ final class WireConnection implements ClientPort.Client {
     }
 
     private void flow() {
+        if (!hasEnded && session.hasEnded()) {
+            socket.close();
+        }
         calls.serve(() -> hasEnded || !unread.isFull());
         boolean isFull = calls.isFull() || unread.isFull();
         if (isFull && !isPaused) {

@@ -27,6 +27,7 @@ final class WireErrors {
                     Map.entry("group-rebalancing", Errors.REBALANCE_IN_PROGRESS),
                     Map.entry("generation-over", Errors.ILLEGAL_GENERATION),
                     Map.entry("note-too-large", Errors.OFFSET_METADATA_TOO_LARGE),
+                    Map.entry(Malformed.FORBIDDEN, Errors.TOPIC_AUTHORIZATION_FAILED),
                     Map.entry("unsound-batch", Errors.CORRUPT_MESSAGE),
                     Map.entry(Malformed.COMMAND_TOO_LARGE, Errors.MESSAGE_TOO_LARGE));
 

@@ -2,6 +2,7 @@ package io.windlass.edge.kafkawire;
 
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.access.Callers;
+import io.windlass.edge.access.RefusedCredentials;
 import java.util.Optional;
 
 /** The client of one connection, and the address at which it reached the node. */
@@ -10,9 +11,13 @@ final class WireSession {
     private final String host;
     private final int port;
     private final FetchWait fetchWait = new FetchWait();
+    private final String client;
     private Caller caller;
+    private boolean expectsRawToken;
+    private boolean hasHungUp;
 
-    WireSession(Callers callers, String host, int port) {
+    WireSession(Callers callers, String host, int port, String client) {
+        this.client = client;
         this.callers = callers;
         this.host = host;
         this.port = port;
@@ -41,6 +46,36 @@ final class WireSession {
     boolean authenticate(String key) {
         Optional<Caller> found = callers.ofKey(key);
         found.ifPresent(known -> caller = known);
+        if (found.isEmpty() && callers.isReady()) {
+            callers.refused().add(RefusedCredentials.Port.KAFKA, client);
+        }
         return found.isPresent();
+    }
+
+    /** Whether a key that is refused is unknown for good, and not only while the node starts. */
+    boolean knowsAllKeys() {
+        return callers.isReady();
+    }
+
+    /** Asks for the end of the connection, after which a client tries again. */
+    void hangUp() {
+        hasHungUp = true;
+    }
+
+    /** Whether the connection must close, also because its key has expired or was deleted. */
+    boolean hasEnded() {
+        return hasHungUp || !caller.isValid();
+    }
+
+    /** Notes a handshake of version 0, after which the next frame is a bare SASL token. */
+    void expectRawToken() {
+        expectsRawToken = true;
+    }
+
+    /** Whether the frame that has just arrived is a bare SASL token. */
+    boolean takeRawToken() {
+        boolean isRaw = expectsRawToken;
+        expectsRawToken = false;
+        return isRaw;
     }
 }

@@ -1,12 +1,26 @@
 package io.windlass.edge.request;
 
 import io.windlass.edge.access.Caller;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Permission;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.Read;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The shared context of a batch's items.
  *
  * @param caller the sender of the batch
  * @param path the path parameters, in order
+ * @param item the right that each item needs, unless the caller has it for all of them
  */
-public record BatchContext(Caller caller, List<String> path) {}
+public record BatchContext(Caller caller, List<String> path, Optional<Permission> item) {
+    /** Refuses an item that the caller has no right to. */
+    Read<Request> allowed(Request request) {
+        Optional<String> refusal = item.isEmpty() ? Optional.empty() : item.get().refusal(request);
+        return refusal.isEmpty()
+                ? Read.good(request)
+                : Read.bad(Malformed.FORBIDDEN, "", refusal.get());
+    }
+}

@@ -2,12 +2,15 @@ package io.windlass.edge.request;
 
 import io.windlass.edge.access.Caller;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.Service;
+import io.windlass.kernel.rule.CommandId;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -17,15 +20,25 @@ import java.util.function.Consumer;
  * @param feature the feature that owns the endpoint
  * @param endpoint its definition
  * @param reader parses its requests
+ * @param permission the right that they need
  * @param service executes them
  */
 public record EndpointCall<S>(
-        Feature<S> feature, Endpoint<S> endpoint, RequestReader reader, Service service) {
+        Feature<S> feature,
+        Endpoint<S> endpoint,
+        RequestReader reader,
+        Permission permission,
+        Service service) {
 
     /** Creates the call with a new {@link RequestReader}. */
     public static <S> EndpointCall<S> of(
             Feature<S> feature, Endpoint<S> endpoint, Service service) {
-        return new EndpointCall<>(feature, endpoint, new RequestReader(endpoint, service), service);
+        return new EndpointCall<>(
+                feature,
+                endpoint,
+                new RequestReader(endpoint, service),
+                Permission.of(feature.access(), endpoint),
+                service);
     }
 
     /** The media type of a success. */
@@ -56,15 +69,43 @@ public record EndpointCall<S>(
             return Optional.of(Problem.of(bad.why()));
         }
         Request request = ((Read.Good<Request>) read).value();
-        if (!caller.may(endpoint.access(), request)) {
-            return Optional.of(Gate.needs(endpoint.access().of(request)));
+        Optional<String> refusal = permission.refusal(request);
+        if (refusal.isPresent()) {
+            return refusal.map(Gate::forbidden);
         }
-        boolean reads = caller.scopes().contains(Endpoint.Scope.READ);
+        Consumer<Reply> shown =
+                permission.mayRead(request)
+                        ? onReply
+                        : reply -> onReply.accept(WithoutReadFields.of(reply));
+        boolean isAudited =
+                endpoint.method() != Endpoint.Method.GET && permission.isAudited(request);
         service.call(
                 feature,
                 endpoint.verb(),
                 request,
-                reads ? onReply : reply -> onReply.accept(WithoutReadFields.of(reply)));
+                isAudited
+                        ? reply ->
+                                caller.record(
+                                        action(request),
+                                        Problem.statusOf(reply.answer()),
+                                        () -> shown.accept(reply))
+                        : shown);
         return Optional.empty();
+    }
+
+    /** The method and the path of {@code request}, whichever port it came from. */
+    private String action(Request request) {
+        String path = endpoint.path();
+        for (Field<?> field : endpoint.fields()) {
+            if (field.place() == Field.Place.PATH) {
+                Object value = request.get(field);
+                String text = value instanceof CommandId id ? id.words() : value.toString();
+                path =
+                        path.replace(
+                                "{" + field.name() + "}",
+                                text.replace("%", "%25").replace("/", "%2F").replace("{", "%7B"));
+            }
+        }
+        return endpoint.method() + " " + path;
     }
 }

@@ -44,10 +44,10 @@ public final class ItemPacker<S> {
         this.packing = opener.open(new Edge(context.caller().tenant(), published), texts, outcomes);
     }
 
-    /** A packer for a batch, if its items can be packed now. */
+    /** A packer for a batch, if its items can be packed now and need no check of their own. */
     public static <S> Optional<ItemPacker<S>> of(
             Published published, Verb.Batch<S> batch, RequestReader reader, BatchContext context) {
-        return published.isOpen()
+        return published.isOpen() && context.item().isEmpty()
                 ? batch.packing()
                         .map(
                                 opener ->

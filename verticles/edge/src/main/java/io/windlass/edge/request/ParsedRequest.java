@@ -1,6 +1,7 @@
 package io.windlass.edge.request;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.field.Field;
@@ -10,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 
 /** A parsed request, with values in the order of the endpoint's fields and null for absent ones. */
 final class ParsedRequest implements Request {
-    private final int tenant;
+    private final Principal principal;
     private final Field<?>[] fields;
     private final Object[] values;
     private final Published published;
 
-    ParsedRequest(int tenant, Field<?>[] fields, Object[] values, Published published) {
-        this.tenant = tenant;
+    ParsedRequest(Principal principal, Field<?>[] fields, Object[] values, Published published) {
+        this.principal = principal;
         this.fields = fields;
         this.values = values;
         this.published = published;
@@ -24,7 +25,12 @@ final class ParsedRequest implements Request {
 
     @Override
     public int tenant() {
-        return tenant;
+        return principal.tenant();
+    }
+
+    @Override
+    public Principal principal() {
+        return principal;
     }
 
     @Override

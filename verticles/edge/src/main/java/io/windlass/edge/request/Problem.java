@@ -41,6 +41,13 @@ public record Problem(ProblemKind kind, String detail, Document members, long re
         return of((Unavailable) answer);
     }
 
+    /** The HTTP status of an answer. */
+    public static int statusOf(Answer answer) {
+        return answer instanceof Answer.Accepted accepted
+                ? accepted.success().status()
+                : of(answer).status();
+    }
+
     /** Converts a rejection by a business rule. */
     public static Problem of(Rejected rejected) {
         return new Problem(

@@ -42,7 +42,7 @@ public record ProblemKind(String code, int status, String title, String outcome,
             edge("unauthenticated", 401, "Missing or unknown API key");
 
     public static final ProblemKind FORBIDDEN =
-            edge("forbidden", 403, "The request is not allowed");
+            edge(Malformed.FORBIDDEN, 403, "The request is not allowed");
     public static final ProblemKind NOT_FOUND =
             edge("not-found", 404, "There is nothing at this path");
     public static final ProblemKind METHOD_NOT_ALLOWED =
@@ -120,6 +120,9 @@ public record ProblemKind(String code, int status, String title, String outcome,
     }
 
     public static ProblemKind ofMalformed(String code) {
+        if (code.equals(Malformed.FORBIDDEN)) {
+            return FORBIDDEN;
+        }
         int other = code.equals(Malformed.POSITION_EXPIRED) ? 410 : 400;
         return edge(code, TOO_LARGE.contains(code) ? 413 : other, sentence(code));
     }

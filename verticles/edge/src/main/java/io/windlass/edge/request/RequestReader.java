@@ -5,6 +5,7 @@ import io.windlass.edge.json.JsonReader;
 import io.windlass.edge.json.JsonValues;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
@@ -84,7 +85,7 @@ public final class RequestReader {
     /**
      * Parses a request, or returns its first error.
      *
-     * @param tenant the caller's tenant
+     * @param caller the sender
      * @param path the path parameters, in order
      * @param query the percent-encoded query string
      * @param body a JSON object; an empty array counts as an empty object
@@ -92,7 +93,11 @@ public final class RequestReader {
      *     reads, if it was sent
      */
     public Read<Request> read(
-            int tenant, List<String> path, String query, byte[] body, Optional<String> header) {
+            Principal caller,
+            List<String> path,
+            String query,
+            byte[] body,
+            Optional<String> header) {
         Object[] raws = raws(path);
         Optional<Malformed> parameters = parameters(query, raws);
         if (parameters.isPresent()) {
@@ -103,23 +108,23 @@ public final class RequestReader {
             return new Read.Bad<>(members.get());
         }
         if (!isReading()) {
-            return values(tenant, raws, header);
+            return values(caller, raws, header);
         }
         if (raws[seenIndex] == null) {
             raws[seenIndex] = header.orElse(null);
         }
-        return values(tenant, raws, Optional.empty());
+        return values(caller, raws, Optional.empty());
     }
 
     /**
      * Parses a request whose fields are all members of {@code object}, or returns its first error.
      */
-    public Read<Request> readAll(int tenant, byte[] object) {
+    public Read<Request> readAll(Principal caller, byte[] object) {
         Object[] raws = new Object[fields.length];
         Optional<Malformed> members = members(object, all, raws);
         return members.isPresent()
                 ? new Read.Bad<>(members.get())
-                : values(tenant, raws, Optional.empty());
+                : values(caller, raws, Optional.empty());
     }
 
     /** Parses {@code object}, which may be empty, into {@code raws}; returns the error, if any. */
@@ -135,7 +140,7 @@ public final class RequestReader {
 
     /** Parses a request whose body was already read as part of a larger message. */
     public Read<Request> read(
-            int tenant, List<String> path, String query, Map<String, Object> members) {
+            Principal caller, List<String> path, String query, Map<String, Object> members) {
         Object[] raws = raws(path);
         Optional<Malformed> parameters = parameters(query, raws);
         if (parameters.isPresent()) {
@@ -144,7 +149,7 @@ public final class RequestReader {
         Optional<String> unknown = body.take(members, raws);
         return unknown.isPresent()
                 ? unknown(unknown.get())
-                : values(tenant, raws, Optional.empty());
+                : values(caller, raws, Optional.empty());
     }
 
     /** Parses the current JSON object, up to its end, as a batch item. */
@@ -180,7 +185,8 @@ public final class RequestReader {
         if (unknown.isPresent()) {
             return new BatchItem(id(raws), unknown(unknown.get()));
         }
-        Read<Request> read = values(context.caller().tenant(), raws, Optional.empty());
+        Read<Request> read =
+                values(context.caller().principal(), raws, Optional.empty()).then(context::allowed);
         return new BatchItem(read instanceof Read.Good<?> ? known(raws) : id(raws), read);
     }
 
@@ -232,7 +238,7 @@ public final class RequestReader {
     }
 
     /** Validates and converts the raw values in place. */
-    private Read<Request> values(int tenant, Object[] raws, Optional<String> key) {
+    private Read<Request> values(Principal caller, Object[] raws, Optional<String> key) {
         if (key.isPresent() && raws[idIndex] == null) {
             raws[idIndex] = unquoted(key.get());
         }
@@ -255,7 +261,7 @@ public final class RequestReader {
             return Read.bad(
                     HEADER_CONFLICT, name, "the header Idempotency-Key differs from " + name);
         }
-        return Read.good(new ParsedRequest(tenant, fields, raws, published));
+        return Read.good(new ParsedRequest(caller, fields, raws, published));
     }
 
     private static Read<Request> unknown(String name) {

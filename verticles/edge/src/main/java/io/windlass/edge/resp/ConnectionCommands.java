@@ -3,6 +3,7 @@ package io.windlass.edge.resp;
 import io.netty.buffer.ByteBuf;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.access.Callers;
+import io.windlass.edge.access.RefusedCredentials;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,13 +21,15 @@ final class ConnectionCommands {
 
     private final Callers callers;
     private final ServerCommands server;
+    private final String address;
     private final ClientCommand client = new ClientCommand();
     private Caller caller;
     private int version = RespWriter.RESP2;
     private boolean hasQuit;
 
-    /** Starts unauthenticated, with RESP2. */
-    ConnectionCommands(Callers callers, ServerCommands server) {
+    /** Starts unauthenticated, with RESP2; {@code address} is the client's. */
+    ConnectionCommands(Callers callers, ServerCommands server, String address) {
+        this.address = address;
         this.callers = callers;
         this.server = server;
         this.caller = callers.stranger();
@@ -37,9 +40,9 @@ final class ConnectionCommands {
         return caller;
     }
 
-    /** Whether the connection must close, as after {@code QUIT}. */
+    /** Whether the connection must close, as after {@code QUIT} or when its key has ended. */
     boolean hasQuit() {
-        return hasQuit;
+        return hasQuit || !caller.isValid();
     }
 
     /** The version that replies are written in. */
@@ -62,7 +65,7 @@ final class ConnectionCommands {
             // An HTTP request: disconnect before its body can be executed as commands.
             case "POST", "HOST:" -> hasQuit = true;
             default -> {
-                if (caller.scopes().isEmpty()) {
+                if (caller.lacksKey()) {
                     writer.error(RespErrors.NO_KEY);
                 } else {
                     answerKnown(name, words.get(0), arguments, writer);
@@ -122,7 +125,7 @@ final class ConnectionCommands {
             new RespWriter(out, version).error(wrongKey());
             return;
         }
-        if (caller.scopes().isEmpty()) {
+        if (caller.lacksKey()) {
             new RespWriter(out, version)
                     .error("NOAUTH HELLO needs a key: HELLO " + wanted + " AUTH default KEY");
             return;
@@ -162,6 +165,9 @@ final class ConnectionCommands {
     private boolean isKnown(String key) {
         Optional<Caller> known = callers.ofKey(key);
         known.ifPresent(found -> caller = found);
+        if (known.isEmpty() && callers.isReady()) {
+            callers.refused().add(RefusedCredentials.Port.REDIS, address);
+        }
         return known.isPresent();
     }
 
@@ -182,7 +188,9 @@ final class ConnectionCommands {
         return -1;
     }
 
-    private static String wrongKey() {
-        return "WRONGPASS invalid username-password pair or user is disabled.";
+    private String wrongKey() {
+        return !callers.isReady()
+                ? "LOADING the node has not loaded its keys yet"
+                : "WRONGPASS invalid username-password pair or user is disabled.";
     }
 }

@@ -32,7 +32,10 @@ final class RespConnection implements RespSession.Line, ClientPort.Client {
         this.socket = socket;
         this.shared = shared;
         ConnectionCommands own =
-                new ConnectionCommands(shared.callers(), new ServerCommands(desks));
+                new ConnectionCommands(
+                        shared.callers(),
+                        new ServerCommands(desks),
+                        socket.remoteAddress().hostAddress());
         this.unread = new UnreadReplies(shared.replies());
         this.session = new RespSession(desks, own, shared.meters(), this);
         this.parser = new RespParser(session);
@@ -71,9 +74,12 @@ final class RespConnection implements RespSession.Line, ClientPort.Client {
         room = 0;
     }
 
-    /** Closes if the client has stopped reading its replies. */
+    /** Closes if the client has stopped reading its replies, or if its key has ended. */
     @Override
     public void look(long nowNanos) {
+        if (session.hasQuit()) {
+            quit();
+        }
         unread.look(socket.channelHandlerContext().channel(), nowNanos);
     }
 

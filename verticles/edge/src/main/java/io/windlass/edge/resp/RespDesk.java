@@ -1,6 +1,9 @@
 package io.windlass.edge.resp;
 
+import io.windlass.edge.access.Caller;
+import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
@@ -19,10 +22,15 @@ import java.util.stream.Collectors;
  * Dispatches the Redis commands of one feature. Any thread.
  *
  * @param feature the feature that owns the commands
+ * @param system its name in grants
  * @param commands the commands by name
  * @param service executes them
  */
-record RespDesk<S>(Feature<S> feature, Map<String, RespCommand<S>> commands, RunService service) {
+record RespDesk<S>(
+        Feature<S> feature,
+        String system,
+        Map<String, RespCommand<S>> commands,
+        RunService service) {
     /** The desks of all features by the names of their commands. */
     static Map<String, RespDesk<?>> of(List<Feature<?>> features, RunService service) {
         Map<String, RespDesk<?>> desks = new HashMap<>();
@@ -37,11 +45,30 @@ record RespDesk<S>(Feature<S> feature, Map<String, RespCommand<S>> commands, Run
         Map<String, RespCommand<S>> commands =
                 feature.respCommands().stream()
                         .collect(Collectors.toUnmodifiableMap(RespCommand::name, one -> one));
-        return new RespDesk<>(feature, commands, service);
+        return new RespDesk<>(feature, feature.access().system(), commands, service);
     }
 
     Optional<RespCommand<S>> find(String name) {
         return Optional.ofNullable(commands.get(name));
+    }
+
+    /** The error for a request to one of these commands that {@code caller} has no right to. */
+    Optional<String> refusal(Caller caller, RespRequest request) {
+        RespCommand<S> command = commands.get(request.name());
+        Principal principal = caller.principal();
+        if (principal.may(system, command.access(), "")) {
+            return Optional.empty();
+        }
+        List<String> keys = command.keys(request.arguments());
+        if (principal.may(system, command.access(), keys)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                caller.lacksKey()
+                        ? RespErrors.NO_KEY
+                        : "NOPERM "
+                                + Permission.lacks(principal, system, command.access(), keys)
+                                        .replaceAll("[^ -~]", "?"));
     }
 
     /** Submits write commands. */

@@ -5,6 +5,7 @@ import io.windlass.edge.access.Caller;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Freshness;
@@ -106,6 +107,11 @@ final class RespSession implements RespParser.Receiver {
         return waitingBytes;
     }
 
+    /** Whether the connection must close. */
+    boolean hasQuit() {
+        return ownCommands.hasQuit();
+    }
+
     /** Whether all requests have been answered. */
     boolean isIdle() {
         return !isBusy && run.isEmpty() && waiting.isEmpty();
@@ -131,7 +137,7 @@ final class RespSession implements RespParser.Receiver {
     private void serveNext() {
         RespRequest next = waiting.element();
         RespDesk<?> desk = desks.get(next.name());
-        boolean hasKey = !ownCommands.caller().scopes().isEmpty();
+        boolean hasKey = !ownCommands.caller().lacksKey();
         if (hasKey && transaction.takes(next)) {
             take();
             Optional<String> problem = problem(next, desk);
@@ -146,8 +152,10 @@ final class RespSession implements RespParser.Receiver {
             }
         } else if (desk == null) {
             take();
+            Principal before = ownCommands.caller().principal();
             replies.addOwn(next.name(), next.words());
-            if (next.name().equals("RESET")) {
+            // Watched keys belong to the tenant that has watched them.
+            if (next.name().equals("RESET") || before.tenant() != ownCommands.caller().tenant()) {
                 transaction.end();
             }
         } else {
@@ -173,8 +181,9 @@ final class RespSession implements RespParser.Receiver {
                     : Optional.of(RespErrors.unknown(request.words().get(0)));
         }
         RespCommand<?> command = desk.find(request.name()).orElseThrow();
-        if (!caller.scopes().contains(command.access())) {
-            return Optional.of(refusal(caller, command.access()));
+        Optional<String> refusal = desk.refusal(caller, request);
+        if (refusal.isPresent()) {
+            return refusal;
         }
         return command.hasCount(request.words().size())
                 ? Optional.empty()
@@ -204,9 +213,10 @@ final class RespSession implements RespParser.Receiver {
     private <S> void begin(RespDesk<S> desk) {
         Caller caller = ownCommands.caller();
         Scope scope = desk.find(waiting.element().name()).orElseThrow().access();
-        if (!caller.scopes().contains(scope)) {
+        Optional<String> refusal = desk.refusal(caller, waiting.element());
+        if (refusal.isPresent()) {
             take();
-            replies.addError(refusal(caller, scope));
+            replies.addError(refusal.get());
             return;
         }
         List<List<Read<Verb.Demand<S>>>> requests = requests(desk, scope);
@@ -226,7 +236,9 @@ final class RespSession implements RespParser.Receiver {
         List<List<Read<Verb.Demand<S>>>> requests = new ArrayList<>();
         while (!waiting.isEmpty() && requests.size() < RUN_MAX) {
             RespCommand<S> next = desk.find(waiting.element().name()).orElse(null);
-            if (next == null || next.access() != scope) {
+            if (next == null
+                    || next.access() != scope
+                    || desk.refusal(ownCommands.caller(), waiting.element()).isPresent()) {
                 break;
             }
             List<Read<Verb.Demand<S>>> parts =
@@ -275,11 +287,5 @@ final class RespSession implements RespParser.Receiver {
         List<Position> positions = new ArrayList<>();
         seen.forEach((partition, sequence) -> positions.add(new Position(partition, sequence)));
         return new Freshness(Freshness.Consistency.SESSION, positions);
-    }
-
-    private static String refusal(Caller caller, Scope scope) {
-        return caller.scopes().isEmpty()
-                ? RespErrors.NO_KEY
-                : "NOPERM the key does not have the scope " + scope.word();
     }
 }

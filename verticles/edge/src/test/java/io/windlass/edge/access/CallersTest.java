@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.endpoint.Grant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class CallersTest {
@@ -25,17 +27,16 @@ class CallersTest {
 
     @Test
     void withoutKeysEverybodyMayDoEverything() {
-        Caller caller =
-                new Callers(List.of(), () -> Quota.UNLIMITED).find(Optional.empty()).orElseThrow();
-        assertEquals(EnumSet.allOf(Scope.class), caller.scopes());
+        Caller caller = new Callers(List.of(), () -> Quota.UNLIMITED).ofKey("").orElseThrow();
+        assertEquals(EnumSet.allOf(Scope.class), scopes(caller));
         assertEquals(0, caller.tenant());
     }
 
     @Test
     void severalKeysOfATenantAreValidAtOnce() {
-        assertEquals(Set.of(Scope.READ), find("Bearer " + old.text()).orElseThrow().scopes());
+        assertEquals(Set.of(Scope.READ), scopes(find("Bearer " + old.text()).orElseThrow()));
         Caller caller = find("bearer   " + young.text()).orElseThrow();
-        assertEquals(Set.of(Scope.READ, Scope.SCORE), caller.scopes());
+        assertEquals(Set.of(Scope.READ, Scope.SCORE), scopes(caller));
         assertEquals(-1, caller.tenant());
     }
 
@@ -53,14 +54,14 @@ class CallersTest {
     void whatIsNoKeyIsNobodys() {
         List.of("", "Bearer", "Bearer ", "Basic " + old.text(), old.text(), "Bearer " + old.id())
                 .forEach(text -> assertEquals(Optional.empty(), find(text), text));
-        assertEquals(Optional.empty(), callers.find(Optional.empty()));
+        assertEquals(Optional.empty(), callers.ofKey(""));
         String swapped = new KeySecret(old.id(), young.secret()).text();
         assertEquals(Optional.empty(), find("Bearer " + swapped));
     }
 
     @Test
     void aKeyIsItsLineAndTheLineHasNoSecret() {
-        ApiKey key = old.key("7", "read+write+score+operate").orElseThrow();
+        ApiKey key = old.key("7", "read+write+score+operate+wallet:write:family:").orElseThrow();
         assertEquals(Optional.of(key), ApiKey.read(key.line()));
         assertFalse(key.line().contains(old.secret()));
     }
@@ -81,12 +82,58 @@ class CallersTest {
 
     @Test
     void whatIsPrintedByAccidentHasNoSecret() {
-        String all = old + " " + old.key("7", "read") + " " + callers.find(Optional.empty());
+        String all = old + " " + old.key("7", "read") + " " + callers.ofKey("");
         assertFalse(all.contains(old.secret()));
         assertTrue(all.contains("(hash)"));
     }
 
+    @Test
+    void aReloadEndsTheKeysThatChangedAndNoOthers() {
+        Caller unchanged = callers.ofKey(old.text()).orElseThrow();
+        Caller narrowed = callers.ofKey(young.text()).orElseThrow();
+
+        callers.configure(
+                List.of(
+                        old.key("4294967295", "read").orElseThrow(),
+                        young.key("4294967295", "score").orElseThrow()));
+
+        assertTrue(unchanged.isValid());
+        assertFalse(narrowed.isValid());
+        assertEquals(Set.of(Scope.SCORE), scopes(callers.ofKey(young.text()).orElseThrow()));
+    }
+
+    @Test
+    void theFirstKeyEndsTheConnectionsThatHadNone() {
+        Callers open = new Callers(List.of(), () -> Quota.UNLIMITED);
+        Caller anonymous = open.stranger();
+
+        open.configure(List.of(old.key("0", "read").orElseThrow()));
+
+        assertFalse(anonymous.isValid());
+        assertTrue(open.stranger().lacksKey());
+    }
+
+    @Test
+    void otherTenantsRunTheClusterOnlyWithoutAnOwnerOrUnderTheOldRule() {
+        ApiKey other = old.key("2", "operate").orElseThrow();
+        List<ApiKey> owned = List.of(other, young.key("0", "operate").orElseThrow());
+        List<ApiKey> unowned = List.of(other, young.key("0", "keys:operate+read").orElseThrow());
+
+        assertFalse(of(owned, false).mayRunCluster(other.principal()));
+        assertTrue(of(owned, false).mayRunCluster(owned.get(1).principal()));
+        assertTrue(of(owned, true).mayRunCluster(other.principal()));
+        assertTrue(of(unowned, false).mayRunCluster(other.principal()));
+    }
+
+    static Callers of(List<ApiKey> keys, boolean isLegacy) {
+        return new Callers(keys, () -> Quota.UNLIMITED, KeyLog.NONE, Optional.empty(), isLegacy);
+    }
+
     private Optional<Caller> find(String authorization) {
-        return callers.find(Optional.of(authorization));
+        return callers.find(new Credentials(Optional.of(authorization), Optional.empty(), "/", ""));
+    }
+
+    static Set<Scope> scopes(Caller caller) {
+        return caller.principal().grants().stream().map(Grant::action).collect(Collectors.toSet());
     }
 }

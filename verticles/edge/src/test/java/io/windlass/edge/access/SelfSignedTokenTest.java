@@ -19,29 +19,39 @@ class SelfSignedTokenTest {
 
     @Test
     void aTokenHasOnlyTheScopesOfItsKey() {
-        String all = "600 read+write+score+operate /v1";
-        assertEquals(Set.of(Scope.SCORE), caller("score", all).orElseThrow().scopes());
-        assertEquals(Set.of(Scope.READ), caller("read", all).orElseThrow().scopes());
-        assertEquals(Set.of(), caller("read", "600 operate /v1").orElseThrow().scopes());
+        String all = "4000000000 read+write+score+operate /v1";
+        assertEquals(Set.of(Scope.SCORE), CallersTest.scopes(caller("score", all).orElseThrow()));
+        assertEquals(Set.of(Scope.READ), CallersTest.scopes(caller("read", all).orElseThrow()));
+        assertEquals(
+                Set.of(),
+                CallersTest.scopes(caller("read", "4000000000 operate /v1").orElseThrow()));
     }
 
     @Test
     void aTokenDoesNotGainTheOtherScopesOfItsKey() {
-        Caller caller = caller("read+write+operate", "600 read /v1").orElseThrow();
-        assertEquals(Set.of(Scope.READ), caller.scopes());
+        Caller caller = caller("read+write+operate", "4000000000 read /v1").orElseThrow();
+        assertEquals(Set.of(Scope.READ), CallersTest.scopes(caller));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "600", "soon read /v1", "99999999999999999999 read /v1"})
+    @ValueSource(strings = {"", "4000000000", "soon read /v1", "99999999999999999999 read /v1"})
     void aTokenWithMalformedClaimsIsRefused(String claims) {
         assertEquals(Optional.empty(), caller("read", claims));
     }
 
+    @Test
+    void dataThatThisVersionBeganTakesNoTokenThatAKeySigned() {
+        assertEquals(Optional.empty(), caller("read", "4000000000 read /v1", false));
+    }
+
     private Optional<Caller> caller(String keyScopes, String claims) {
-        Callers callers =
-                new Callers(List.of(key.key("1", keyScopes).orElseThrow()), () -> Quota.UNLIMITED);
+        return caller(keyScopes, claims, true);
+    }
+
+    private Optional<Caller> caller(String keyScopes, String claims, boolean isLegacy) {
+        Callers callers = CallersTest.of(List.of(key.key("1", keyScopes).orElseThrow()), isLegacy);
         String signed = "page." + key.id() + "." + encode(claims.getBytes(StandardCharsets.UTF_8));
-        return callers.ofToken(signed + "." + encode(key.hash().sign(signed)), 0);
+        return callers.ofToken(signed + "." + encode(key.hash().sign(signed)));
     }
 
     private static String encode(byte[] bytes) {

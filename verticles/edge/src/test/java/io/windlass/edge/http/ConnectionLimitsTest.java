@@ -292,7 +292,8 @@ class ConnectionLimitsTest {
                         Optional.empty(),
                         sizes,
                         times,
-                        StreamLimits.USUAL);
+                        StreamLimits.USUAL,
+                        List.of());
         server =
                 Optional.of(
                         new ServerFixture(settings, new Callers(List.of(), () -> Quota.UNLIMITED)));

@@ -7,6 +7,7 @@ import io.windlass.base.client.RawClient;
 import io.windlass.edge.access.AllowedPaths;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.KeySecret;
+import io.windlass.edge.access.PageToken;
 import io.windlass.edge.access.Quota;
 import io.windlass.kernel.endpoint.Endpoint;
 import java.io.IOException;
@@ -106,12 +107,16 @@ class PageTokenTest {
     }
 
     private String token(String path, long expiresAt) {
-        return callers.token(
-                        Optional.of("Bearer " + reader.text()),
+        CompletableFuture<String> text = new CompletableFuture<>();
+        PageToken token =
+                new PageToken(
+                        reader.id(),
+                        expiresAt,
                         Set.of(Endpoint.Scope.READ),
                         new AllowedPaths(List.of(path)),
-                        expiresAt)
-                .orElseThrow();
+                        Optional.empty());
+        callers.sign(token, text::complete, refusal -> text.cancel(false));
+        return text.join();
     }
 
     private RawClient.Response digest(String token, String headers) throws IOException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.edge.access.Caller;
 import io.windlass.edge.request.RequestReader;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -99,15 +100,17 @@ class RequestReaderTest {
     }
 
     private Read<Request> readWithKey(String body, String key) {
-        return add.read(0, List.of("visits"), "", utf8(body), Optional.of(key));
+        return add.read(
+                Caller.node(0).principal(), List.of("visits"), "", utf8(body), Optional.of(key));
     }
 
     private static Read<Request> read(RequestReader reader, String query, String body) {
-        return reader.read(0, List.of("visits"), query, utf8(body), Optional.empty());
+        return reader.read(
+                Caller.node(0).principal(), List.of("visits"), query, utf8(body), Optional.empty());
     }
 
     private static Read<Request> read(RequestReader reader, List<String> path, String body) {
-        return reader.read(0, path, "", utf8(body), Optional.empty());
+        return reader.read(Caller.node(0).principal(), path, "", utf8(body), Optional.empty());
     }
 
     private static byte[] utf8(String text) {

@@ -13,6 +13,7 @@ import io.vertx.core.buffer.Buffer;
 import io.windlass.base.client.RawClient;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.Quota;
+import io.windlass.edge.access.RefusedCredentials;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.http.pages.Asset;
 import io.windlass.edge.http.pages.NodeStatus;
@@ -124,10 +125,11 @@ public final class ServerFixture implements AutoCloseable {
         return verticle.port();
     }
 
-    /** The warnings and errors that were logged. */
+    /** The warnings and errors that were logged, except for refused credentials. */
     List<String> complaints() {
         return List.copyOf(log.list).stream()
                 .filter(event -> event.getLevel().isGreaterOrEqual(Level.WARN))
+                .filter(event -> !event.getLoggerName().equals(RefusedCredentials.class.getName()))
                 .map(ILoggingEvent::toString)
                 .toList();
     }

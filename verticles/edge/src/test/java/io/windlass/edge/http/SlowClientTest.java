@@ -27,7 +27,12 @@ class SlowClientTest {
         HttpTimes times = new HttpTimes(LONG, LONG, Duration.ofSeconds(1));
         HttpSettings settings =
                 new HttpSettings(
-                        USUAL.address(), Optional.empty(), USUAL.sizes(), times, USUAL.stream());
+                        USUAL.address(),
+                        Optional.empty(),
+                        USUAL.sizes(),
+                        times,
+                        USUAL.stream(),
+                        List.of());
         Callers callers = new Callers(List.of(), () -> Quota.UNLIMITED);
         try (ServerFixture server = new ServerFixture(settings, callers);
                 RawClient client = server.connect()) {

@@ -75,7 +75,10 @@ class StreamTest {
             assertTrue(answer.contains("\"pointer\":\"/start\""), answer);
             answer = client.ask(put("2", "{}").replace("/v1/counters/visits", "/v1/nowhere"));
             assertTrue(answer.contains("\"code\":\"not-found\""), answer);
-            answer = client.ask(put("2", "{}").replace("/v1/counters/visits", "/v1/stream"));
+            answer =
+                    client.ask(
+                            put("2", "{}")
+                                    .replace("/v1/counters/visits", "/v1/counters/visits/add"));
             assertTrue(answer.contains("\"code\":\"method-not-allowed\""), answer);
             answer = client.ask(put("3", "{}").replace("visits", "%ff"));
             assertTrue(answer.contains("\"code\":\"malformed-url\""), answer);
@@ -191,7 +194,12 @@ class StreamTest {
         StreamLimits limits = new StreamLimits(16, 64 * 1024, 16 * 1024, Duration.ofMillis(300));
         return new ServerFixture(
                 new HttpSettings(
-                        usual.address(), usual.tls(), usual.sizes(), usual.times(), limits),
+                        usual.address(),
+                        usual.tls(),
+                        usual.sizes(),
+                        usual.times(),
+                        limits,
+                        List.of()),
                 new Callers(List.of(), () -> Quota.UNLIMITED));
     }
 

@@ -37,7 +37,8 @@ class TlsTest {
                                 Optional.of(first.files()),
                                 plain.sizes(),
                                 plain.times(),
-                                plain.stream()),
+                                plain.stream(),
+                                List.of()),
                         new Callers(List.of(), () -> Quota.UNLIMITED));
     }
 

@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.SocketAddress;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -84,6 +85,9 @@ final class HeldSocket {
                 Promise<Void> read = Promise.promise();
                 unread.add(read);
                 return read.future();
+            }
+            case "remoteAddress" -> {
+                return SocketAddress.inetSocketAddress(1, "127.0.0.1");
             }
             case "channelHandlerContext" -> {
                 return channel.pipeline().firstContext();

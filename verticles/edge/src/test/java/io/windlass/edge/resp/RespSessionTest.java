@@ -168,7 +168,7 @@ class RespSessionTest implements RespSession.Line {
         Map<String, RespDesk<?>> desks = RespDesk.of(List.of(new NotesFeature()), runs);
         return new RespSession(
                 desks,
-                new ConnectionCommands(callers, new ServerCommands(desks)),
+                new ConnectionCommands(callers, new ServerCommands(desks), "127.0.0.1"),
                 new RespMeters(new SimpleMeterRegistry()),
                 this);
     }

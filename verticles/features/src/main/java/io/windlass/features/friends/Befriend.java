@@ -29,23 +29,30 @@ record Befriend(Pair pair, boolean isByFirst, Optional<Precision> precision, lon
         if (isNew && (state.isFull(pair.firstKey()) || state.isFull(pair.secondKey()))) {
             return Outcome.refused(FriendsRejection.TOO_MANY_FRIENDS);
         }
-        Friendship after = after(before, moment);
+        Friendship after = after(state, Precision.EXACT, moment);
         Precision shown = isByFirst ? after.firstShown() : after.secondShown();
-        return !isNew && before.get().isLike(after)
+        return !isNew && before.get().isLike(after) && !state.isInvited(pair, isByFirst)
                 ? Outcome.answered(Answer.done(document(shown)))
                 : Outcome.logged(new Befriended(this, shown, isNew));
     }
 
-    /** Returns the resulting friendship. In a new one, the other user's precision is exact. */
-    Friendship after(Optional<Friendship> before, Moment moment) {
+    /**
+     * Returns the resulting friendship. In a new one, the other user's precision is {@code
+     * ofOther}.
+     */
+    Friendship after(Friends state, Precision ofOther, Moment moment) {
+        Optional<Friendship> before = state.friendship(pair);
         Optional<Friendship> known = before.filter(one -> one.state().isFriendship());
-        Precision first = known.map(Friendship::firstShown).orElse(Precision.EXACT);
-        Precision second = known.map(Friendship::secondShown).orElse(Precision.EXACT);
+        Precision first = known.map(Friendship::firstShown).orElse(ofOther);
+        Precision second = known.map(Friendship::secondShown).orElse(ofOther);
+        boolean hasChosen = known.isPresent() && !state.isInvited(pair, isByFirst);
+        Precision own =
+                precision.orElse(hasChosen ? (isByFirst ? first : second) : Precision.EXACT);
         return new Friendship(
                 pair.firstKey(),
                 pair.secondKey(),
-                isByFirst ? precision.orElse(first) : first,
-                isByFirst ? second : precision.orElse(second),
+                isByFirst ? own : first,
+                isByFirst ? second : own,
                 Friendship.State.TO_TELL,
                 endNanos,
                 moment.timeNanos(),

@@ -3,7 +3,6 @@ package io.windlass.features.friends;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
-import java.util.Optional;
 
 /**
  * A friendship was created or updated.
@@ -15,8 +14,10 @@ import java.util.Optional;
 record Befriended(Befriend cause, Precision shown, boolean isNew) implements FriendsEvent {
     @Override
     public void evolve(Friends state, Moment moment) {
-        Optional<Friendship> before = state.friendship(cause.pair());
-        state.put(cause.after(before, moment), cause.pair());
+        state.put(cause.after(state, Precision.EXACT, moment), cause.pair());
+        if (state.isInvited(cause.pair(), cause.isByFirst())) {
+            state.endInvitation(cause.pair());
+        }
     }
 
     @Override

@@ -15,12 +15,18 @@ import java.util.Optional;
 /** The users of one partition and their friendships. */
 final class Friends {
     static final List<RowType<?>> TABLES =
-            List.of(UserProfile.ROWS, Friendship.ROWS, FriendCount.ROWS, Erasure.ROWS);
+            List.of(
+                    UserProfile.ROWS,
+                    Friendship.ROWS,
+                    FriendCount.ROWS,
+                    Erasure.ROWS,
+                    Invitation.ROWS);
 
     private final Records<UserId, UserProfile> users;
     private final Rows<Friendship> friendships;
     private final Records<Id128, FriendCount> counts;
     private final Records<Id128, Erasure> erasures;
+    private final Records<Pair, Invitation> invitations;
     private final ByteStore texts;
     private final FriendGraph graph = new FriendGraph();
 
@@ -30,6 +36,7 @@ final class Friends {
         friendships = source.rows(Friendship.ROWS);
         counts = FriendCount.ROWS.in(source);
         erasures = Erasure.ROWS.in(source);
+        invitations = Invitation.ROWS.in(source);
         texts = source.bytes();
         friendships.follow(graph);
         source.rows(Erasure.ROWS).follow(new Erasure.Follower(trails));
@@ -51,6 +58,23 @@ final class Friends {
     /** The committed friendships by user. */
     FriendGraph graph() {
         return graph;
+    }
+
+    /** Whether the first or the second user has not answered an invitation yet. */
+    boolean isInvited(Pair pair, boolean isFirst) {
+        return invitations.count() > 0
+                && invitations.find(pair).filter(one -> one.isToFirst() == isFirst).isPresent();
+    }
+
+    void invite(Invitation invitation) {
+        invitations.put(invitation);
+    }
+
+    /** Removes the invitation of a friendship, if it has one. */
+    void endInvitation(Pair pair) {
+        if (invitations.count() > 0 && invitations.contains(pair)) {
+            invitations.remove(pair);
+        }
     }
 
     void put(UserProfile user) {

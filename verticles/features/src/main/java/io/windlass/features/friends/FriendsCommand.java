@@ -6,6 +6,7 @@ import io.windlass.kernel.record.RecordCommand;
 sealed interface FriendsCommand extends RecordCommand<Friends>
         permits PutUser,
                 Befriend,
+                Share,
                 Unfriend,
                 CopyFriendship,
                 ConfirmFriendship,

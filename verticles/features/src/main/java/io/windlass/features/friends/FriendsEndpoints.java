@@ -2,6 +2,7 @@ package io.windlass.features.friends;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
@@ -127,15 +128,26 @@ final class FriendsEndpoints {
                         request -> {
                             FriendRequest read = form.read(request);
                             return pair(read.tenant(), read.userId(), read.friendId())
-                                    .then(pair -> Read.good(befriend(pair, read)));
+                                    .then(
+                                            pair ->
+                                                    Read.good(
+                                                            befriend(
+                                                                    pair,
+                                                                    read,
+                                                                    request.principal())));
                         }));
     }
 
-    private static Verb.Intent<Friends> befriend(Pair pair, FriendRequest read) {
+    private static Verb.Intent<Friends> befriend(Pair pair, FriendRequest read, Principal caller) {
         boolean isByFirst = read.userId().equals(pair.first());
         long endNanos = read.expiresAtNanos().orElse(Long.MAX_VALUE);
+        Befriend wish = new Befriend(pair, isByFirst, read.precision(), endNanos);
+        // A key speaks for both users; a token is in the hands of one of them.
         return new Verb.Intent<>(
-                pair.toFirst(), new Befriend(pair, isByFirst, read.precision(), endNanos));
+                pair.toFirst(),
+                caller.kind() == Principal.Kind.TOKEN
+                        ? new Share(wish, read.expiresAtNanos().isEmpty())
+                        : wish);
     }
 
     private static Endpoint<Friends> unfriend() {

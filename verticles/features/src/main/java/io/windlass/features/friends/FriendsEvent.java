@@ -7,6 +7,7 @@ import io.windlass.kernel.record.RecordEvent;
 sealed interface FriendsEvent extends RecordEvent<Friends>
         permits UserPut,
                 Befriended,
+                Invited,
                 Unfriended,
                 FriendshipCopied,
                 FriendshipConfirmed,

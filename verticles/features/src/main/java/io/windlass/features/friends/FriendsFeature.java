@@ -1,5 +1,6 @@
 package io.windlass.features.friends;
 
+import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.Feature;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
 
 /** Declares the tables, messages, endpoints and signals of nearby friends. */
 public final class FriendsFeature implements Feature<Friends>, Signals<Friends> {
+    static final String NAME = "friends";
+
     /** The maximum number of due commands per poll. */
     private static final int DUE_MAX = 100;
 
@@ -51,12 +54,20 @@ public final class FriendsFeature implements Feature<Friends>, Signals<Friends> 
 
     @Override
     public String name() {
-        return "friends";
+        return NAME;
     }
 
     @Override
     public String group() {
         return "live";
+    }
+
+    @Override
+    public AccessRules access() {
+        return AccessRules.of(name())
+                .forUser("user_id", 401, 402, 403, 404, 407, 408, 409, 410)
+                .forUser("user", 405)
+                .forUser("locations", 406);
     }
 
     @Override

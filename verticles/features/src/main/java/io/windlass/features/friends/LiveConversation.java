@@ -15,13 +15,24 @@ import java.util.Optional;
  *   {"op":"location","latitude":37.5,"longitude":127.1,"time":"...","accuracy_m":12}
  *   {"op":"radius","miles":5}
  * </pre>
+ *
+ * @param mayReport whether the client has the right to write, which a location needs
  */
-record LiveConversation(LiveDesk desk, LiveSession session) implements Conversation {
+record LiveConversation(LiveDesk desk, LiveSession session, boolean mayReport)
+        implements Conversation {
     private static final String OP = "op";
 
     @Override
     public Optional<Malformed> hear(Map<String, Object> members, long nowNanos) {
         Object op = members.remove(OP);
+        if ("location".equals(op) && !mayReport) {
+            return Optional.of(
+                    new Malformed(
+                            Malformed.FORBIDDEN,
+                            OP,
+                            "a location needs the scope write: ask for a token with user, or"
+                                    + " with scope=read+write"));
+        }
         if ("location".equals(op)) {
             return located(LocationReport.OWN.read("message", members), nowNanos);
         }

@@ -83,7 +83,9 @@ final class LocationEndpoints {
         LiveDesk live = (LiveDesk) desk;
         String user = request.get(FriendsFields.WHO);
         return new LiveConversation(
-                live, live.open(request.tenant(), user, metres(request), client));
+                live,
+                live.open(request.tenant(), user, metres(request), client),
+                request.principal().may(FriendsFeature.NAME, Endpoint.Scope.WRITE, user));
     }
 
     private static double metres(Request request) {

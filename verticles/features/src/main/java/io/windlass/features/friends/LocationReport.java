@@ -2,6 +2,7 @@ package io.windlass.features.friends;
 
 import io.windlass.base.geo.Coordinates;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.NameHolder;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -18,7 +19,8 @@ import java.util.Optional;
  * @param accuracyMetres the accuracy, or 0 if unknown
  */
 record LocationReport(
-        Optional<String> user, Coordinates place, Optional<Long> timeNanos, int accuracyMetres) {
+        Optional<String> user, Coordinates place, Optional<Long> timeNanos, int accuracyMetres)
+        implements NameHolder {
     private static final Field<String> USER = FriendsFields.USER;
     private static final Field<Long> LATITUDE =
             Field.body("latitude", new Scaled(7, -90, 90), "37.5");
@@ -36,6 +38,11 @@ record LocationReport(
 
     /** Reads the locations that a client sends for its own user. */
     static final FieldType<LocationReport> OWN = new Type(FIELDS.subList(0, FIELDS.size() - 1));
+
+    @Override
+    public List<String> names() {
+        return user.stream().toList();
+    }
 
     /** The sighting; a time in the future becomes {@code nowNanos}. */
     Sighting sighting(String name, long nowNanos) {

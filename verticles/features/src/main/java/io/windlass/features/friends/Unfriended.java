@@ -11,6 +11,7 @@ record Unfriended(Unfriend cause) implements FriendsEvent {
     public void evolve(Friends state, Moment moment) {
         Friendship before = state.friendship(cause.pair()).orElseThrow();
         state.put(before.ended(Friendship.State.END_TO_TELL, moment.timeNanos()), cause.pair());
+        state.endInvitation(cause.pair());
     }
 
     @Override

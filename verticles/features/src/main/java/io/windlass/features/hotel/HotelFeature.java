@@ -3,6 +3,7 @@ package io.windlass.features.hotel;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.channel.ChannelFeature;
+import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.field.Glossary;
@@ -50,6 +51,16 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
     @Override
     public String group() {
         return "money";
+    }
+
+    @Override
+    public AccessRules access() {
+        return AccessRules.of(name(), "hotel_id", "reservation_id").needing("wallet", "account_id");
+    }
+
+    @Override
+    public List<String> webhookEvents() {
+        return List.of("reservation.paid", "reservation.cancelled");
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.resp.SortedSetCommands;
 import io.windlass.features.leaderboard.spread.FinalStandings;
+import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
@@ -55,6 +56,13 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
     @Override
     public String group() {
         return "live";
+    }
+
+    @Override
+    public AccessRules access() {
+        return AccessRules.of("leaderboards", "id")
+                .forUser("user", 205, 206, 207, 209)
+                .forUser(AccessRules.ANY_USER, 204, 210);
     }
 
     @Override

@@ -35,6 +35,7 @@ import io.windlass.features.payment.stripe.StripePages;
 import io.windlass.features.payment.stripe.StripeSessionCalls;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.channel.ChannelFeature;
+import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.protocol.Page;
@@ -99,6 +100,24 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
     @Override
     public String group() {
         return "money";
+    }
+
+    @Override
+    public AccessRules access() {
+        return AccessRules.of("payments");
+    }
+
+    @Override
+    public List<String> webhookEvents() {
+        return List.of(
+                "payment.processing",
+                "payment.succeeded",
+                "payment.failed",
+                "payment.cancelled",
+                "payment.refunded",
+                "payout.paid",
+                "payout.failed",
+                "reconciliation.ended");
     }
 
     @Override

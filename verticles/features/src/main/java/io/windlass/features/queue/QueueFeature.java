@@ -49,6 +49,7 @@ import io.windlass.features.queue.topics.TopicRemoved;
 import io.windlass.features.queue.topics.Trim;
 import io.windlass.features.queue.topics.Trimmed;
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Glossary;
@@ -143,6 +144,11 @@ public final class QueueFeature implements Feature<Topics> {
     @Override
     public String group() {
         return "queue";
+    }
+
+    @Override
+    public AccessRules access() {
+        return AccessRules.of(name(), "topic", "group", "topics", "offsets");
     }
 
     @Override

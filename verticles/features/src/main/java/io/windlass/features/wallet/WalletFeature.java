@@ -42,6 +42,7 @@ import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.features.wallet.tcc.HearBranch;
 import io.windlass.features.wallet.tcc.TryBranch;
 import io.windlass.kernel.channel.ChannelFeature;
+import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.field.Glossary;
@@ -103,6 +104,16 @@ public final class WalletFeature implements ChannelFeature<Wallets> {
     @Override
     public String group() {
         return "money";
+    }
+
+    @Override
+    public AccessRules access() {
+        return AccessRules.of(name(), "account_id", "from_account", "accounts", "prefix", "legs")
+                .needing(name(), "to_account")
+                .with(AccessRules.Rule.NAMELESS, 121)
+                .with(AccessRules.Rule.UNPREFIXED, 118)
+                .with(AccessRules.Rule.AUDITED, 101, 135)
+                .forUser("account_id", 102, 103, 142, 143, 145);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.windlass.features.webhooks;
 
 import io.windlass.base.wire.Timestamps;
+import io.windlass.base.wire.Urls;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonText;
 import io.windlass.kernel.record.Property;
@@ -31,11 +32,14 @@ record Webhook(Id id, Wish wish, long number, String secret) {
     /** The subscription: a URL and event patterns. */
     record Wish(
             @Property(
-                            value = "The endpoint URL, http or https.",
+                            value =
+                                    "The endpoint URL; answers mask the password of"
+                                            + " user:password@.",
                             example = "https://shop.example/hooks",
                             max = 500,
                             pattern =
-                                    "^https?://[A-Za-z0-9._\\[\\]:-]+"
+                                    "^https?://([A-Za-z0-9._~!$&'()*+,;=%:-]*@)?"
+                                            + "[A-Za-z0-9._\\[\\]:-]+"
                                             + "([/?][A-Za-z0-9._~:/?\\[\\]!$&'()*+,;=%@-]*)?$")
                     String url,
             @Property(
@@ -45,6 +49,10 @@ record Webhook(Id id, Wish wish, long number, String secret) {
                             example = "payment.succeeded",
                             max = 50)
                     List<String> events) {
+
+        Wish masked() {
+            return new Wish(Urls.masked(url), events);
+        }
 
         boolean wants(String event) {
             return events.stream().anyMatch(one -> isMatch(one, event));
@@ -75,11 +83,11 @@ record Webhook(Id id, Wish wish, long number, String secret) {
             implements RecordDocument {}
 
     Shown shown() {
-        return new Shown(id, wish, Optional.empty());
+        return new Shown(id, wish.masked(), Optional.empty());
     }
 
     Shown shownWithSecret() {
-        return new Shown(id, wish, Optional.of(secret));
+        return new Shown(id, wish.masked(), Optional.of(secret));
     }
 
     /** The names of a tenant's webhooks, in the order in which they were added. */
@@ -103,7 +111,7 @@ record Webhook(Id id, Wish wish, long number, String secret) {
     }
 
     /** The signed request that delivers {@code news} at this time. */
-    HttpCall request(Delivery.News news, long nowNanos) {
+    HttpCall request(Delivery.News news, Standing standing, long nowNanos) {
         String body =
                 "{\"type\":"
                         + JsonText.quoted(news.event())
@@ -113,6 +121,11 @@ record Webhook(Id id, Wish wish, long number, String secret) {
                         + news.data()
                         + "}";
         return StandardWebhooks.post(
-                wish.url(), secret, news.messageId(), nowNanos / 1_000_000_000, body);
+                id.tenant(),
+                wish.url(),
+                standing.secrets(secret, nowNanos),
+                news.messageId(),
+                nowNanos / 1_000_000_000,
+                body);
     }
 }

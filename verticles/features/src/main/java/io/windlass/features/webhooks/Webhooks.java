@@ -5,6 +5,7 @@ import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.DecidedId;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -15,7 +16,7 @@ final class Webhooks {
     static final RowType<DecidedId> IDS = DecidedId.rows("webhook-messages");
 
     static final List<RowType<?>> TABLES =
-            List.of(Webhook.ROWS, Webhook.Book.ROWS, Delivery.ROWS, Line.ROWS, IDS);
+            List.of(Webhook.ROWS, Webhook.Book.ROWS, Delivery.ROWS, Line.ROWS, IDS, Standing.ROWS);
 
     /** The maximum number of pending deliveries per webhook; further messages are dropped. */
     static final int WAITING_MAX = 10_000;
@@ -24,6 +25,7 @@ final class Webhooks {
     final Records<Integer, Webhook.Book> books;
     final Records<Delivery.Id, Delivery> deliveries;
     final Records<Webhook.Id, Line> lines;
+    final Records<Webhook.Id, Standing> standings;
     final DecidedIds ids;
     final DeliveryIndex index;
 
@@ -43,6 +45,7 @@ final class Webhooks {
         this.books = Webhook.Book.ROWS.in(source);
         this.deliveries = Delivery.ROWS.in(source);
         this.lines = Line.ROWS.in(source);
+        this.standings = Standing.ROWS.in(source);
         this.ids = new DecidedIds(source, IDS);
         this.index = new DeliveryIndex(deliveries);
     }
@@ -52,13 +55,26 @@ final class Webhooks {
         return books.find(tenant).orElseGet(() -> new Webhook.Book(tenant, List.of()));
     }
 
-    /** The webhooks that subscribe to {@code event} and whose backlog is not full. */
+    /** The enabled webhooks that subscribe to {@code event} and whose backlog is not full. */
     List<Webhook> wanting(int tenant, String event) {
         return book(tenant).webhookIds().stream()
                 .map(id -> webhooks.find(new Webhook.Id(tenant, id)).orElseThrow())
                 .filter(webhook -> webhook.wish().wants(event))
+                .filter(webhook -> !standing(webhook.id()).isDisabled())
                 .filter(webhook -> line(webhook.id()).waiting() < WAITING_MAX)
                 .toList();
+    }
+
+    Standing standing(Webhook.Id webhook) {
+        return standings.find(webhook).orElseGet(() -> new Standing(webhook, false, "", 0));
+    }
+
+    /** Queues a delivery of a message to each webhook that wants it. */
+    void announce(WebhooksCommand.Announce message, long number, Moment moment) {
+        ids.add(message, moment);
+        Delivery.News news =
+                new Delivery.News(number, moment.timeNanos(), message.event(), message.data());
+        wanting(message.tenant(), message.event()).forEach(webhook -> add(webhook, news));
     }
 
     /** The webhook of a delivery, unless it was removed. */

@@ -1,17 +1,22 @@
 package io.windlass.features.webhooks;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.OnceCommand;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
+import java.util.Set;
 
 /** The commands of webhooks. Numbers 0x0A01 to 0x0A7F, never reused. */
 sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
@@ -31,7 +36,9 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
         @Override
         public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
             Optional<Webhook> before = state.webhooks.find(webhook);
-            if (before.isPresent() && before.get().wish().equals(wish)) {
+            if (before.isPresent()
+                    && before.get().wish().equals(wish)
+                    && !state.standing(webhook).isDisabled()) {
                 return Outcome.answered(Answer.done(before.get().shown()));
             }
             return before.isEmpty()
@@ -64,7 +71,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
                     CommandId messageId,
             @Property(
                             value = "The name of the event.",
-                            example = "payment.succeeded",
+                            example = "shop.opened",
                             max = 100,
                             pattern = "^[a-z0-9_]+([.][a-z0-9_]+)*$")
                     String event,
@@ -75,6 +82,18 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
                             type = DataType.class)
                     String data)
             implements WebhooksCommand, OnceCommand<Webhooks> {
+        /**
+         * Receivers trust the node's own events, so only the node sends the {@code reserved} names.
+         */
+        Read<Command<Webhooks>> by(Principal sender, Set<String> reserved) {
+            return reserved.contains(event) && sender.kind() != Principal.Kind.NODE
+                    ? Read.bad(
+                            Malformed.FORBIDDEN,
+                            "event",
+                            event + " is an event of the node itself: choose another name")
+                    : Read.good(this);
+        }
+
         @Override
         public CommandId id() {
             return messageId;
@@ -93,7 +112,9 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
         @Override
         public Outcome<Webhooks> decideFirst(Webhooks state, Moment moment) {
             int count = state.wanting(tenant, event).size();
-            return Outcome.logged(new WebhooksEvent.Announced(this, count));
+            return Outcome.preferring(
+                    new WebhooksEvent.MessageAnnounced(this, count),
+                    new WebhooksEvent.Announced(this, count));
         }
     }
 
@@ -139,6 +160,41 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
             return state.deliveries.contains(delivery)
                     ? Outcome.logged(new WebhooksEvent.DeliveryForgotten(this))
                     : Outcome.answered(Answer.done(out -> {}));
+        }
+    }
+
+    /**
+     * Records a failed attempt whose answer was 410, or had {@code Retry-After}. Sent by the node.
+     *
+     * @param pauseSeconds the least time until the next attempt
+     */
+    @Message(value = 0x0A07, format = 3)
+    record NoteRefusal(NoteAttempt attempt, boolean isGone, long pauseSeconds)
+            implements WebhooksCommand {
+        @Override
+        public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
+            Outcome<Webhooks> plain = attempt.decide(state, moment);
+            return plain instanceof Outcome.Logged<Webhooks>
+                    ? Outcome.preferring(
+                            new WebhooksEvent.AttemptRefused(this),
+                            new WebhooksEvent.Attempted(attempt))
+                    : plain;
+        }
+    }
+
+    /**
+     * Replaces the secret of a webhook.
+     *
+     * @param overlapSeconds the time for which the old secret signs too
+     */
+    @Message(value = 0x0A08, format = 3)
+    record RotateSecret(Webhook.Id webhook, String secret, int overlapSeconds)
+            implements WebhooksCommand {
+        @Override
+        public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
+            return state.webhooks.contains(webhook)
+                    ? Outcome.logged(new WebhooksEvent.SecretRotated(this))
+                    : Outcome.refused(WebhooksRejection.WEBHOOK_NOT_FOUND);
         }
     }
 }

@@ -6,20 +6,13 @@ import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
 import static io.windlass.kernel.record.RecordEndpoint.delete;
 import static io.windlass.kernel.record.RecordEndpoint.get;
 import static io.windlass.kernel.record.RecordEndpoint.post;
+import static io.windlass.kernel.record.RecordEndpoint.put;
 
-import io.windlass.features.webhooks.WebhooksCommand.PutWebhook;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.Read;
 import io.windlass.kernel.ports.Entropy;
-import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.record.RecordRequest;
-import io.windlass.kernel.webhook.StandardWebhooks;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 
 /** The endpoints of webhooks. */
 final class WebhooksEndpoints {
@@ -28,29 +21,22 @@ final class WebhooksEndpoints {
     private static final String WEBHOOK = ALL + "/{webhook_id}";
     private static final String DELIVERIES = WEBHOOK + "/deliveries";
 
-    private static final RecordRequest<NewWebhook> NEW =
-            RecordRequest.of(NewWebhook.class, Endpoint.Method.PUT, WEBHOOK);
-
     private WebhooksEndpoints() {}
 
-    /** A request to add a webhook. The node generates the secret. */
-    record NewWebhook(Webhook.Id webhook, Webhook.Wish wish) {}
-
-    static List<Endpoint<Webhooks>> all(Entropy entropy) {
+    static List<Endpoint<Webhooks>> all(Entropy entropy, Set<String> reserved) {
         return List.of(
-                new Endpoint<>(
-                        1_001,
-                        Endpoint.Method.PUT,
-                        WEBHOOK,
-                        OPERATE,
-                        "Creates a webhook and returns its signing secret, or"
-                                + " updates its subscription",
-                        NEW.fields(),
-                        Optional.empty(),
-                        new Verb.Submit<>(
-                                RecordEndpoint.result(Webhook.Shown.class),
-                                List.of(Success.DONE, Success.CREATED),
-                                request -> read(request, entropy))),
+                put(
+                                1_001,
+                                WEBHOOK,
+                                OPERATE,
+                                "Creates a webhook and returns its signing secret, or"
+                                        + " updates its subscription")
+                        .submits(
+                                NewWebhook.class,
+                                Webhook.Shown.class,
+                                (wish, request) -> wish.command(entropy),
+                                Success.DONE,
+                                Success.CREATED),
                 get(1_002, WEBHOOK, OPERATE, "Shows a webhook")
                         .asks(WebhooksQuestion.ShowWebhook.class, WebhooksQuestion.Entry.class),
                 get(1_003, ALL, OPERATE, "Lists all webhooks")
@@ -62,15 +48,14 @@ final class WebhooksEndpoints {
                 post(1_006, DELIVERIES + "/{delivery_id}/resend", WRITE, "Resends a delivery")
                         .submits(WebhooksCommand.Resend.class, WebhooksEvent.Again.class),
                 post(1_007, ANNOUNCEMENTS, WRITE, "Publishes an event to the subscribed webhooks")
-                        .submits(WebhooksCommand.Announce.class, WebhooksEvent.Receipt.class));
-    }
-
-    private static Read<Verb.Intent<Webhooks>> read(Request request, Entropy entropy) {
-        NewWebhook made = NEW.read(request);
-        return Read.good(
-                new Verb.Intent<>(
-                        Route.lowest(request.tenant()),
-                        new PutWebhook(
-                                made.webhook(), made.wish(), StandardWebhooks.secret(entropy))));
+                        .submits(
+                                WebhooksCommand.Announce.class,
+                                WebhooksEvent.Receipt.class,
+                                (message, request) -> message.by(request.principal(), reserved)),
+                post(1_008, WEBHOOK + "/secret", OPERATE, "Rotates the signing secret of a webhook")
+                        .submits(
+                                NewSecret.class,
+                                WebhooksEvent.Rotation.class,
+                                (wish, request) -> wish.command(entropy)));
     }
 }

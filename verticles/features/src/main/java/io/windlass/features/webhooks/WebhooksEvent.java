@@ -8,6 +8,7 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
+import java.time.Duration;
 
 /** The events of webhooks. Numbers 0x0A81 to 0x0AFF, never reused. */
 sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
@@ -32,6 +33,9 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
                 Webhook.Id id = cause.webhook();
                 state.books.put(state.book(id.tenant()).with(id.webhookId()));
             }
+            state.standings
+                    .find(cause.webhook())
+                    .ifPresent(standing -> state.standings.put(standing.with(false)));
         }
 
         @Override
@@ -53,6 +57,9 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
         public void evolve(Webhooks state, Moment moment) {
             Webhook.Id id = cause.webhook();
             state.webhooks.remove(id);
+            if (state.standings.contains(id)) {
+                state.standings.remove(id);
+            }
             state.books.put(state.book(id.tenant()).without(id.webhookId()));
         }
 
@@ -66,22 +73,34 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     record Removed(Webhook.Id webhook, @Property("Always true.") boolean removed)
             implements RecordDocument {}
 
-    /** An event was announced, creating a delivery for each subscribed webhook. */
+    /** {@link MessageAnnounced} in format 2, where the sequence is the number of the message. */
     @Message(value = 0x0A83, format = 2)
     record Announced(WebhooksCommand.Announce cause, int count) implements WebhooksEvent {
         @Override
         public void evolve(Webhooks state, Moment moment) {
-            state.ids.add(cause, moment);
-            Delivery.News news =
-                    new Delivery.News(
-                            moment.sequence(), moment.timeNanos(), cause.event(), cause.data());
-            state.wanting(cause.tenant(), cause.event())
-                    .forEach(webhook -> state.add(webhook, news));
+            state.announce(cause, moment.sequence(), moment);
         }
 
         @Override
         public Answer answer(Webhooks state, Moment moment) {
             return Answer.done(new Receipt(cause.messageId().words(), count));
+        }
+    }
+
+    /**
+     * An event was announced, creating a delivery for each subscribed webhook. The number of its
+     * message grows with the time, because a restored backup uses sequences a second time.
+     */
+    @Message(value = 0x0A87, format = 3)
+    record MessageAnnounced(WebhooksCommand.Announce cause, int count) implements WebhooksEvent {
+        @Override
+        public void evolve(Webhooks state, Moment moment) {
+            state.announce(cause, moment.timeNanos() + moment.sequence(), moment);
+        }
+
+        @Override
+        public Answer answer(Webhooks state, Moment moment) {
+            return new Announced(cause, count).answer(state, moment);
         }
     }
 
@@ -114,6 +133,75 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
             return Answer.done(out -> {});
         }
     }
+
+    /** A webhook has asked for a pause, or has said that it is gone, which disables it. */
+    @Message(value = 0x0A88, format = 3)
+    record AttemptRefused(WebhooksCommand.NoteRefusal cause) implements WebhooksEvent {
+        @Override
+        public void evolve(Webhooks state, Moment moment) {
+            Delivery before = state.deliveries.find(cause.attempt().delivery()).orElseThrow();
+            long now = moment.timeNanos();
+            Retry next =
+                    cause.isGone()
+                            ? before.retry().done()
+                            : before.retry()
+                                    .again(now, PLAN)
+                                    .notBefore(
+                                            now
+                                                    + Duration.ofSeconds(cause.pauseSeconds())
+                                                            .toNanos());
+            state.put(
+                    before.with(
+                            next.isOver() ? Status.FAILED : Status.PENDING,
+                            cause.attempt().result(),
+                            next));
+            if (cause.isGone() && state.webhookOf(before).isPresent()) {
+                state.standings.put(state.standing(before.id().webhook()).with(true));
+            }
+        }
+
+        @Override
+        public Answer answer(Webhooks state, Moment moment) {
+            return Answer.done(out -> {});
+        }
+    }
+
+    /** A webhook got a new secret. */
+    @Message(value = 0x0A89, format = 3)
+    record SecretRotated(WebhooksCommand.RotateSecret cause) implements WebhooksEvent {
+        @Override
+        public void evolve(Webhooks state, Moment moment) {
+            Webhook before = state.webhooks.find(cause.webhook()).orElseThrow();
+            state.webhooks.put(
+                    new Webhook(before.id(), before.wish(), before.number(), cause.secret()));
+            state.standings.put(
+                    new Standing(
+                            before.id(),
+                            state.standing(before.id()).isDisabled(),
+                            before.secret(),
+                            until(moment)));
+        }
+
+        @Override
+        public Answer answer(Webhooks state, Moment moment) {
+            return Answer.done(new Rotation(cause.webhook(), cause.secret(), until(moment)));
+        }
+
+        private long until(Moment moment) {
+            return moment.timeNanos() + Duration.ofSeconds(cause.overlapSeconds()).toNanos();
+        }
+    }
+
+    /** The response to a rotation. */
+    record Rotation(
+            Webhook.Id webhook,
+            @Property(value = "The new secret, shown only here.", example = "whsec_c2VjcmV0")
+                    String secret,
+            @Property(
+                            value = "The time until which the old secret signs too.",
+                            example = "2027-01-02T09:00:00Z")
+                    long oldSecretExpiresAtNanos)
+            implements RecordDocument {}
 
     /** A message is to be sent again. */
     @Message(value = 0x0A85, format = 2)

@@ -1,5 +1,6 @@
 package io.windlass.features.webhooks;
 
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.NodeCall;
@@ -14,18 +15,22 @@ import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Webhooks and their deliveries. */
 public final class WebhooksFeature implements Feature<Webhooks> {
     private final Entropy entropy;
+    private final Set<String> reserved;
 
     /**
      * Creates the feature.
      *
      * @param entropy generates secrets before a request becomes a command
+     * @param reserved the names of the node's own events
      */
-    public WebhooksFeature(Entropy entropy) {
+    public WebhooksFeature(Entropy entropy, Set<String> reserved) {
+        this.reserved = Set.copyOf(reserved);
         this.entropy = entropy;
     }
 
@@ -61,12 +66,17 @@ public final class WebhooksFeature implements Feature<Webhooks> {
 
     @Override
     public List<Endpoint<Webhooks>> endpoints() {
-        return WebhooksEndpoints.all(entropy);
+        return WebhooksEndpoints.all(entropy, reserved);
     }
 
     @Override
     public List<WebhooksRejection> rejections() {
         return List.of(WebhooksRejection.values());
+    }
+
+    @Override
+    public List<String> malformedCodes() {
+        return List.of(Malformed.FORBIDDEN);
     }
 
     /** Returns the commands that delete old deliveries and those of removed webhooks. */
@@ -87,18 +97,34 @@ public final class WebhooksFeature implements Feature<Webhooks> {
                 .flatMap(
                         delivery ->
                                 committed.webhookOf(delivery).stream()
-                                        .map(webhook -> send(delivery, webhook, nowNanos)))
+                                        .map(
+                                                webhook ->
+                                                        send(
+                                                                committed, delivery, webhook,
+                                                                nowNanos)))
                 .toList();
     }
 
-    private static Effect<Webhooks> send(Delivery delivery, Webhook webhook, long nowNanos) {
+    private static Effect<Webhooks> send(
+            Webhooks committed, Delivery delivery, Webhook webhook, long nowNanos) {
         int attempt = delivery.retry().attempts();
         return new Effect<>(
                 delivery.webhook() + "/" + delivery.id().deliveryId() + "/" + attempt,
-                () -> webhook.request(delivery.news(), nowNanos),
+                () -> webhook.request(delivery.news(), committed.standing(webhook.id()), nowNanos),
                 result ->
-                        new WebhooksCommand.NoteAttempt(
-                                delivery.id(), attempt, result.isSuccess(), words(result)));
+                        note(
+                                new WebhooksCommand.NoteAttempt(
+                                        delivery.id(), attempt, result.isSuccess(), words(result)),
+                                result));
+    }
+
+    private static WebhooksCommand note(WebhooksCommand.NoteAttempt attempt, CallResult result) {
+        boolean isRefused =
+                result.isGone() || (!result.isSuccess() && result.retryAfterSeconds() > 0);
+        return isRefused
+                ? new WebhooksCommand.NoteRefusal(
+                        attempt, result.isGone(), result.retryAfterSeconds())
+                : attempt;
     }
 
     private static String words(CallResult result) {

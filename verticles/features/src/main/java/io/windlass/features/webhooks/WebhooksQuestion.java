@@ -17,7 +17,7 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
         @Override
         public Finding<Webhooks> ask(Webhooks committed, Moment now) {
             return Finding.found(
-                    committed.webhooks.find(webhook).map(Entry::of),
+                    committed.webhooks.find(webhook).map(one -> Entry.of(one, committed)),
                     WebhooksRejection.WEBHOOK_NOT_FOUND);
         }
     }
@@ -32,17 +32,22 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
                                     committed.book(tenant).webhookIds().stream()
                                             .map(id -> new Webhook.Id(tenant, id))
                                             .map(id -> committed.webhooks.find(id).orElseThrow())
-                                            .map(Entry::of)
+                                            .map(one -> Entry.of(one, committed))
                                             .toList())));
         }
     }
 
     /** A webhook without its secret. */
     record Entry(
-            @Property(value = "The webhook.", example = "w1") String webhookId, Webhook.Wish wish)
+            @Property(value = "The webhook.", example = "w1") String webhookId,
+            Webhook.Wish wish,
+            @Property("Whether it has answered 410; a PUT enables it again.") boolean disabled)
             implements RecordDocument {
-        static Entry of(Webhook webhook) {
-            return new Entry(webhook.id().webhookId(), webhook.wish());
+        static Entry of(Webhook webhook, Webhooks state) {
+            return new Entry(
+                    webhook.id().webhookId(),
+                    webhook.wish().masked(),
+                    state.standing(webhook.id()).isDisabled());
         }
     }
 

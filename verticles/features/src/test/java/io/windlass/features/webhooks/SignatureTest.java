@@ -16,8 +16,9 @@ class SignatureTest {
     void theSignatureIsThatOfStandardWebhooks() {
         HttpCall call =
                 StandardWebhooks.post(
+                        0,
                         "http://127.0.0.1/",
-                        SECRET,
+                        List.of(SECRET),
                         "msg_p5jXN8AQM9LWM0D4loKWxJek",
                         1_614_265_330,
                         "{\"test\": 2432232314}");
@@ -35,8 +36,10 @@ class SignatureTest {
                         1,
                         SECRET);
         Delivery.News news = new Delivery.News(7, 0, "a", "{\"x\":1}");
-        HttpCall first = webhook.request(news, 5_000_000_000L);
-        HttpCall second = webhook.request(news, 6_000_000_000L);
+        HttpCall first =
+                webhook.request(news, new Standing(webhook.id(), false, "", 0), 5_000_000_000L);
+        HttpCall second =
+                webhook.request(news, new Standing(webhook.id(), false, "", 0), 6_000_000_000L);
         assertEquals(
                 "{\"type\":\"a\",\"timestamp\":\"1970-01-01T00:00:00.000000000Z\","
                         + "\"data\":{\"x\":1}}",

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class WebhooksContractTest {
-    private final WebhooksFeature feature = new WebhooksFeature(() -> 7);
+    private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Set.of());
 
     @Seeds(10)
     void webhooksKeepTheContractOfFeatures(long seed) {
@@ -33,7 +33,10 @@ class WebhooksContractTest {
 
     @Test
     void aRunMeetsAllThereIs() {
-        assertEquals(Set.of(), FeatureContract.eventsNotMet(feature, 30, 2_000));
+        // The first is logged during an upgrade; WebhooksTest has the second.
+        Set<String> elsewhere = Set.of("Announced", "AttemptRefused");
+        assertEquals(
+                Set.of(), FeatureContract.eventsNotMet(feature, 30, 2_000, elsewhere::contains));
         assertEquals(Set.of(), FeatureContract.answersNotMet(feature, 30, 2_000));
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.wire.Urls;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
@@ -13,16 +14,23 @@ import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.contract.CalledFeature;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.webhook.StandardWebhooks;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class WebhooksTest {
     private static final CallResult OK = CallResult.of(204, JsonMembers.NONE);
     private static final CallResult BROKEN = CallResult.of(500, JsonMembers.NONE);
 
-    private final WebhooksFeature feature = new WebhooksFeature(() -> 7);
+    private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Set.of());
     private final CalledFeature<Webhooks> called = new CalledFeature<>(feature);
     private long now = 1_800_000_000_000_000_000L;
 
@@ -174,5 +182,131 @@ class WebhooksTest {
         assertTrue(
                 deliveries("w1").contains("\"status\":\"delivered\",\"attempts\":2"),
                 deliveries("w1"));
+    }
+
+    @Test
+    void aPauseThatTheReceiverAsksForIsKept() {
+        put("w1", "a");
+        announce("m1", "a");
+
+        assertEquals(
+                1,
+                send(Duration.ofSeconds(1), new CallResult(503, JsonMembers.NONE, "", 3_600))
+                        .size());
+        assertEquals(List.of(), send(Duration.ofMinutes(59), OK));
+        assertEquals(1, send(Duration.ofMinutes(2), OK).size());
+    }
+
+    @Test
+    void aReceiverThatIsGoneGetsNothingUntilTheWebhookIsPutAgain() {
+        put("w1", "a");
+        announce("m1", "a");
+
+        send(Duration.ofSeconds(1), CallResult.of(410, JsonMembers.NONE));
+
+        assertTrue(deliveries("w1").contains("\"status\":\"failed\""), deliveries("w1"));
+        assertTrue(called.call("GET /v1/webhooks").contains("\"disabled\":true"));
+        assertTrue(announce("m2", "a").endsWith("\"webhooks\":0}"));
+        assertEquals(List.of(), send(Duration.ofDays(1), OK));
+        put("w1", "a");
+        assertTrue(announce("m3", "a").endsWith("\"webhooks\":1}"));
+    }
+
+    @Test
+    void bothSecretsSignDuringTheOverlapOfARotation() {
+        WebhooksFeature drawing = new WebhooksFeature(new Random(1)::nextLong, Set.of());
+        CalledFeature<Webhooks> node = new CalledFeature<>(drawing);
+        String old =
+                secret(
+                        node.call(
+                                "PUT /v1/webhooks/{webhook_id}",
+                                "webhook_id",
+                                "w",
+                                "url",
+                                "http://a/",
+                                "events",
+                                List.of("a")));
+        String young =
+                secret(node.call("POST /v1/webhooks/{webhook_id}/secret", "webhook_id", "w"));
+        node.call(
+                "POST /v1/webhooks/announcements",
+                "message_id",
+                "m",
+                "event",
+                "a",
+                "data",
+                Map.of());
+        Webhooks committed = drawing.state(node.live().tables().committed());
+
+        for (long hours : List.of(23L, 25L)) {
+            long nanos = now + Duration.ofHours(hours).toNanos();
+            HttpCall sent = (HttpCall) drawing.effects(committed, nanos).get(0).call();
+            List<String> secrets = hours < 24 ? List.of(young, old) : List.of(young);
+
+            assertEquals(
+                    StandardWebhooks.post(
+                            0,
+                            "http://a/",
+                            secrets,
+                            sent.headers().get("webhook-id"),
+                            nanos / 1_000_000_000,
+                            sent.body()),
+                    sent);
+            assertEquals(
+                    secrets.size(), sent.headers().get("webhook-signature").split(" ", -1).length);
+        }
+    }
+
+    private static String secret(String answer) {
+        return answer.replaceAll(".*\"(whsec_[^\"]*)\".*", "$1");
+    }
+
+    @Test
+    void aSequenceThatARestoreUsesAgainGivesAnotherMessageId() {
+        Set<String> ids = new HashSet<>();
+        for (long timeNanos : List.of(now, now + 1_000_000_000)) {
+            CalledFeature<Webhooks> node = new CalledFeature<>(feature);
+            node.call(
+                    "PUT /v1/webhooks/{webhook_id}",
+                    "webhook_id",
+                    "w",
+                    "url",
+                    "http://a/",
+                    "events",
+                    List.of("a"));
+            Webhooks state = feature.state(node.live().tables().decided());
+            Moment moment = new Moment(1, 17, timeNanos);
+            var announce = new WebhooksCommand.Announce(0, CommandId.of("m"), "a", "{}");
+
+            ((Outcome.Logged<Webhooks>) announce.decide(state, moment))
+                    .events()
+                    .get(0)
+                    .evolve(state, moment);
+
+            ids.add(
+                    state.deliveries
+                            .find(new Delivery.Id(0, "w", 1))
+                            .orElseThrow()
+                            .news()
+                            .messageId());
+        }
+        assertEquals(2, ids.size());
+    }
+
+    @Test
+    void thePasswordOfAUrlIsSentAndNeverShown() {
+        String put = "PUT /v1/webhooks/{webhook_id}";
+        String url = "https://ann:made-up@shop.example/a";
+        String shown =
+                called.call(put, "webhook_id", "w1", "url", url, "events", List.of("a"))
+                        + called.call("GET /v1/webhooks");
+        announce("m1", "a");
+
+        assertEquals(List.of(url), send(Duration.ofSeconds(1), OK));
+        assertFalse(shown.contains("made-up"), shown);
+        String back =
+                called.call(
+                        put, "webhook_id", "w1", "url", Urls.masked(url), "events", List.of("a"));
+        assertTrue(back.contains("invalid-field"), back);
     }
 }

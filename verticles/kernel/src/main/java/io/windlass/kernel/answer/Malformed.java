@@ -9,6 +9,9 @@ package io.windlass.kernel.answer;
  * @param detail a one-sentence explanation
  */
 public record Malformed(String code, String field, String detail) implements Answer {
+    /** The code of a request, or of an item of a batch, that its sender has no right to. */
+    public static final String FORBIDDEN = "forbidden";
+
     /** The error code of a command whose events are larger than a frame of the log. */
     public static final String COMMAND_TOO_LARGE = "command-too-large";
 

@@ -7,19 +7,21 @@ package io.windlass.kernel.effect;
  *     unknown
  * @param members the members of the body, if it is a JSON object
  * @param trouble the reason why no response arrived; empty if one did
+ * @param retryAfterSeconds the pause that the header {@code Retry-After} asks for; 0 if there is
+ *     none
  */
-public record CallResult(int status, JsonMembers members, String trouble) {
+public record CallResult(int status, JsonMembers members, String trouble, long retryAfterSeconds) {
     /** The status of a call that was not answered. */
     public static final int NONE = 0;
 
     /** The result of a call that got a response. */
     public static CallResult of(int status, JsonMembers members) {
-        return new CallResult(status, members, "");
+        return new CallResult(status, members, "", 0);
     }
 
     /** The result of a call that got no response. */
     public static CallResult failed(String trouble) {
-        return new CallResult(NONE, JsonMembers.NONE, trouble);
+        return new CallResult(NONE, JsonMembers.NONE, trouble, 0);
     }
 
     /** Whether the status is 2xx. */
@@ -30,6 +32,11 @@ public record CallResult(int status, JsonMembers members, String trouble) {
     /** Whether the status is a permanent client error, so that a retry is pointless. */
     public boolean isRefusal() {
         return status >= 400 && status < 500 && status != 408 && status != 425 && status != 429;
+    }
+
+    /** Whether the receiver has said that the URL is gone for good. */
+    public boolean isGone() {
+        return status == 410;
     }
 
     /** A short description of the outcome. */

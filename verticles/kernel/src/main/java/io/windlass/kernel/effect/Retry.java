@@ -41,6 +41,11 @@ public record Retry(int attempts, long firstNanos, long nextNanos) {
         return new Retry(attempts + 1, firstNanos, isOver ? NEVER : nowNanos + pause);
     }
 
+    /** Returns a copy whose next attempt, if there is one, is not before {@code nanos}. */
+    public Retry notBefore(long nanos) {
+        return new Retry(attempts, firstNanos, Math.max(nextNanos, nanos));
+    }
+
     /** The state after the final attempt. */
     public Retry done() {
         return new Retry(attempts + 1, firstNanos, NEVER);

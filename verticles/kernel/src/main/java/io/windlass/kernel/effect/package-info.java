@@ -25,7 +25,7 @@
  *     return committed.due.between(0, nowNanos, 100).stream()
  *         .map(wish -&gt; new Effect&lt;Wishes&gt;(
  *             wish.id() + "/" + wish.retry().attempts(),
- *             HttpCall.post(wish.url(), "{}"),
+ *             HttpCall.post(tenant, wish.url(), "{}"),
  *             result -&gt; new NoteAnswer(wish.id(), wish.retry().attempts(), result.isSuccess())))
  *         .toList();
  *   }

@@ -8,6 +8,11 @@ public interface Request {
     /** The tenant of the caller's key, 0 without keys. */
     int tenant();
 
+    /** The sender; by default a client of a node without keys. */
+    default Principal principal() {
+        return Principal.unrestricted(Principal.Kind.ANONYMOUS, tenant());
+    }
+
     /**
      * The arrival time in nanoseconds since 1970. Questions use it because they may not read a
      * clock.

@@ -1,20 +1,12 @@
 package io.windlass.kernel.feature;
 
 import io.windlass.base.wire.Source;
-import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.answer.Rejection;
-import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.field.Glossary;
-import io.windlass.kernel.protocol.PackedKind;
-import io.windlass.kernel.protocol.Page;
-import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.signal.Signals;
-import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -27,10 +19,7 @@ import java.util.OptionalLong;
  *
  * @param <S> the state of one partition
  */
-public interface Feature<S> {
-    /** Its name, lower case. */
-    String name();
-
+public interface Feature<S> extends FeatureApi<S> {
     /** The partition group it lives in, for example {@code money}. */
     String group();
 
@@ -75,44 +64,6 @@ public interface Feature<S> {
      */
     default boolean replay(MessageType<Event<S>> type, Source body, S committed, Moment moment) {
         return false;
-    }
-
-    /** Its endpoints, in the order they are documented. */
-    List<Endpoint<S>> endpoints();
-
-    /** Descriptions of the request and answer members whose types carry none. */
-    default Glossary glossary() {
-        return Glossary.EMPTY;
-    }
-
-    /** Its HTTP resources other than JSON endpoints. */
-    default List<Page<S>> pages() {
-        return List.of();
-    }
-
-    /** The commands that the binary port accepts in packed form. */
-    default List<PackedKind<S>> packed() {
-        return List.of();
-    }
-
-    /** Its commands for the port of the Redis protocol. */
-    default List<RespCommand<S>> respCommands() {
-        return List.of();
-    }
-
-    /** Its broker for the port of the Kafka protocol; one feature at most has one. */
-    default Optional<Broker<S>> broker() {
-        return Optional.empty();
-    }
-
-    /** All its refusal reasons, in order of precedence: edges document their codes. */
-    default List<? extends Rejection> rejections() {
-        return List.of();
-    }
-
-    /** The codes of its own {@link Malformed} answers, for example {@code amount-scale}. */
-    default List<String> malformedCodes() {
-        return List.of();
     }
 
     /**

@@ -210,10 +210,13 @@ final class Decider {
             return Optional.of(outcome);
         }
         if (!logged.events().stream().allMatch(builder::takes)) {
+            logged = new Outcome.Logged<>(logged.fallback());
+        }
+        if (logged.events().isEmpty() || !logged.events().stream().allMatch(builder::takes)) {
             return Optional.of(Outcome.answered(FormatFeature.TOO_NEW));
         }
         if (builder.addAll(logged.events())) {
-            return Optional.of(outcome);
+            return Optional.of(logged);
         }
         return builder.fitsNext()
                 ? Optional.empty()

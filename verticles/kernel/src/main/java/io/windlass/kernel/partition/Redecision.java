@@ -90,7 +90,7 @@ public final class Redecision {
             Outcome<S> outcome = command.decide(state, moment);
             Optional<String> other = difference(outcome, behind);
             other.ifPresent(now -> note(found, moment, now));
-            return other.isEmpty() ? ((Outcome.Logged<S>) outcome).events().size() : 1;
+            return other.isEmpty() ? matching((Outcome.Logged<S>) outcome, behind) : 1;
         } catch (RuntimeException bug) {
             note(found, moment, "an exception: " + bug);
             return 1;
@@ -100,19 +100,31 @@ public final class Redecision {
     private static <S> Optional<String> difference(
             Outcome<S> outcome, List<EventCodec.Found<?>> logged) {
         if (outcome instanceof Outcome.Logged<S> again) {
-            List<Event<S>> events = again.events();
-            boolean isSame =
-                    events.size() <= logged.size()
-                            && logged.subList(0, events.size()).stream()
-                                    .map(EventCodec.Found::event)
-                                    .toList()
-                                    .equals(events);
-            return isSame ? Optional.empty() : Optional.of(events.get(0).toString());
+            return matching(again, logged) > 0
+                    ? Optional.empty()
+                    : Optional.of(again.events().get(0).toString());
         }
         return Optional.of(
                 outcome instanceof Outcome.Answered<S> answered
                         ? words(answered.answer())
                         : "the outcome of an earlier use of its id");
+    }
+
+    /**
+     * The number of events of the outcome, or of its fallback, if the log goes on with them; else
+     * 0.
+     */
+    private static <S> int matching(Outcome.Logged<S> outcome, List<EventCodec.Found<?>> logged) {
+        for (List<Event<S>> events : List.of(outcome.events(), outcome.fallback())) {
+            if (logged.stream()
+                    .limit(events.size())
+                    .map(EventCodec.Found::event)
+                    .toList()
+                    .equals(events)) {
+                return events.size();
+            }
+        }
+        return 0;
     }
 
     private static String words(Answer answer) {

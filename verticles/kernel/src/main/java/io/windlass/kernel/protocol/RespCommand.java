@@ -3,6 +3,7 @@ package io.windlass.kernel.protocol;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -62,6 +63,20 @@ public record RespCommand<S>(
      */
     public List<List<String>> parts(List<String> arguments) {
         return splitter.split(arguments);
+    }
+
+    /** The keys among {@code arguments}, as the usage places them. */
+    public List<String> keys(List<String> arguments) {
+        int count =
+                usage.contains("[key ...]") ? arguments.size() : usage.startsWith("key") ? 1 : 0;
+        return arguments.stream()
+                .limit(count)
+                .map(
+                        key ->
+                                new String(
+                                        key.getBytes(StandardCharsets.ISO_8859_1),
+                                        StandardCharsets.UTF_8))
+                .toList();
     }
 
     /** Reads the arguments of a command, or says what is wrong with them. */

@@ -3,6 +3,9 @@ package io.windlass.kernel.record;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Access;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
@@ -11,6 +14,7 @@ import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -58,15 +62,27 @@ public record RecordEndpoint(
      */
     public <S, C extends Record & Command<S>> Endpoint<S> submits(
             Class<C> command, Class<? extends Record> answer, Answer.Success... successes) {
-        RecordRequest<C> request = RecordRequest.of(command, method, path);
+        return submits(command, answer, (made, request) -> Read.good(made), successes);
+    }
+
+    /**
+     * Like the other {@code submits}, for the command that {@code command} makes of {@code form}.
+     */
+    public <S, C extends Record> Endpoint<S> submits(
+            Class<C> form,
+            Class<? extends Record> answer,
+            BiFunction<C, Request, Read<Command<S>>> command,
+            Answer.Success... successes) {
+        RecordRequest<C> request = RecordRequest.of(form, method, path);
         Verb<S> verb =
                 new Verb.Submit<>(
                         result(answer),
                         successes.length == 0 ? List.of(Answer.Success.DONE) : List.of(successes),
                         read -> {
                             C made = request.read(read);
-                            return Read.good(
-                                    new Verb.Intent<>(request.route(made, read.tenant()), made));
+                            Route route = request.route(made, read.tenant());
+                            return command.apply(made, read)
+                                    .then(one -> Read.good(new Verb.Intent<>(route, one)));
                         });
         return endpoint(request, request.id().isPresent(), verb);
     }
@@ -79,16 +95,45 @@ public record RecordEndpoint(
      */
     public <S, Q extends Record & Question<S>> Endpoint<S> asks(
             Class<Q> question, Class<? extends Record> answer) {
-        RecordRequest<Q> request = RecordRequest.of(question, method, path);
+        return asks(question, answer, (made, request) -> made);
+    }
+
+    /**
+     * Builds an endpoint that parses a request into {@code form} and asks the question that {@code
+     * question} makes of it.
+     *
+     * @param answer the body of a success
+     */
+    public <S, Q extends Record> Endpoint<S> asks(
+            Class<Q> form,
+            Class<? extends Record> answer,
+            BiFunction<Q, Request, Question<S>> question) {
+        RecordRequest<Q> request = RecordRequest.of(form, method, path);
         Verb<S> verb =
                 new Verb.Ask<>(
                         result(answer),
                         read -> {
                             Q made = request.read(read);
                             return Read.good(
-                                    new Verb.Inquiry<>(request.route(made, read.tenant()), made));
+                                    new Verb.Inquiry<>(
+                                            request.route(made, read.tenant()),
+                                            question.apply(made, read)));
                         });
         return endpoint(request, false, verb);
+    }
+
+    /** Builds an endpoint that parses a request into {@code form} and runs the plan made of it. */
+    public <S, R> Endpoint<S> runs(
+            Class<R> form,
+            Result answer,
+            Answer.Success success,
+            BiFunction<R, Request, Read<Plan<S>>> plan) {
+        RecordRequest<R> request = RecordRequest.of(form, method, path);
+        return endpoint(
+                request,
+                false,
+                new Verb.Run<S>(
+                        answer, List.of(success), read -> plan.apply(request.read(read), read)));
     }
 
     /**

@@ -15,8 +15,15 @@ public sealed interface Outcome<S> {
      * the answer.
      *
      * @param events at least one; all are written in the same frame
+     * @param fallback logged instead while the cluster writes an older format than that of {@code
+     *     events}
      */
-    record Logged<S>(List<Event<S>> events) implements Outcome<S> {}
+    record Logged<S>(List<Event<S>> events, List<Event<S>> fallback) implements Outcome<S> {
+        /** Events that wait for their format: until then the command is refused. */
+        public Logged(List<Event<S>> events) {
+            this(events, List.of());
+        }
+    }
 
     /**
      * The id was decided before; an {@link IdempotentCommand} answers from that event.
@@ -31,6 +38,11 @@ public sealed interface Outcome<S> {
     /** An outcome that logs one event. */
     static <S> Outcome<S> logged(Event<S> event) {
         return new Logged<>(List.of(event));
+    }
+
+    /** An outcome that logs {@code newer}, or {@code older} during an upgrade. */
+    static <S> Outcome<S> preferring(Event<S> newer, Event<S> older) {
+        return new Logged<>(List.of(newer), List.of(older));
     }
 
     /** An answer that logs nothing. */

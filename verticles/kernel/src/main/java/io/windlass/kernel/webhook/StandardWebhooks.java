@@ -5,6 +5,7 @@ import io.windlass.base.wire.Sink;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.ports.Entropy;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -35,20 +36,23 @@ public final class StandardWebhooks {
     /**
      * The request of one attempt.
      *
-     * @param secret empty for a request without a signature
+     * @param secrets one signature is made with each
      * @param id the same for every attempt
      * @param seconds the time of the attempt since 1970
      */
-    public static HttpCall post(String url, String secret, String id, long seconds, String json) {
+    public static HttpCall post(
+            int tenant, String url, List<String> secrets, String id, long seconds, String json) {
         Map<String, String> headers = new TreeMap<>();
         headers.put("Content-Type", "application/json");
         headers.put("webhook-id", id);
         headers.put("webhook-timestamp", Long.toString(seconds));
-        if (!secret.isEmpty()) {
-            byte[] mac = Hmac.of(key(secret), id + "." + seconds + "." + json);
-            headers.put("webhook-signature", "v1," + Base64.getEncoder().encodeToString(mac));
+        String signed = id + "." + seconds + "." + json;
+        for (String secret : secrets) {
+            String signature =
+                    "v1," + Base64.getEncoder().encodeToString(Hmac.of(key(secret), signed));
+            headers.merge("webhook-signature", signature, (first, next) -> first + " " + next);
         }
-        return new HttpCall("POST", url, headers, json, HttpCall.Reach.PUBLIC);
+        return new HttpCall("POST", url, headers, json, tenant);
     }
 
     private static byte[] key(String secret) {

@@ -150,7 +150,8 @@ public final class AlertRounds {
             board.committed(version.get());
         }
         deliveries.send(tenant, board, now, System.currentTimeMillis());
-        relays.computeIfAbsent(tenant, first -> new AlertmanagerClient(outside)).run(board, now);
+        relays.computeIfAbsent(tenant, first -> new AlertmanagerClient(tenant, outside))
+                .run(board, now);
     }
 
     private StaleMarkers markers(int tenant) {

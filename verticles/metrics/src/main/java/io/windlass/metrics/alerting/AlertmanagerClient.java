@@ -1,7 +1,6 @@
 package io.windlass.metrics.alerting;
 
 import io.windlass.kernel.effect.HttpCall;
-import io.windlass.kernel.effect.HttpCall.Reach;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.metrics.promql.Matcher;
 import java.util.List;
@@ -24,12 +23,17 @@ final class AlertmanagerClient {
 
     private static final int ALERTS_PER_POST = 256;
 
+    private final int tenant;
     private final Outside outside;
     private final Map<String, Posted> posted = new ConcurrentHashMap<>();
 
-    private record Posted(List<String> states, long dueMillis) {}
+    /**
+     * The last post to a receiver; {@code isHeld} if it has asked for a pause, whatever changes.
+     */
+    private record Posted(String url, List<String> states, long dueMillis, boolean isHeld) {}
 
-    AlertmanagerClient(Outside outside) {
+    AlertmanagerClient(int tenant, Outside outside) {
+        this.tenant = tenant;
         this.outside = outside;
     }
 
@@ -62,31 +66,41 @@ final class AlertmanagerClient {
     private void post(String receiver, String url, List<Alert> alerts, long now) {
         List<String> states = alerts.stream().map(alert -> alert.key() + alert.state()).toList();
         Posted last = posted.get(receiver);
-        if (last != null && last.states().equals(states) && now < last.dueMillis()) {
+        if (last != null
+                && last.url().equals(url)
+                && (last.isHeld() || last.states().equals(states))
+                && now < last.dueMillis()) {
             return;
         }
-        posted.put(receiver, new Posted(states, now + RESEND_MILLIS));
+        posted.put(receiver, new Posted(url, states, now + RESEND_MILLIS, false));
         for (int from = 0; from < alerts.size(); from += ALERTS_PER_POST) {
             int to = Math.min(alerts.size(), from + ALERTS_PER_POST);
             outside.send(
-                    call(url, alerts.subList(from, to), now),
+                    call(tenant, url, alerts.subList(from, to), now),
                     result -> {
                         if (!result.isSuccess()) {
                             LOG.warn("Alertmanager of {} fails: {}", receiver, result.words());
-                            posted.put(receiver, new Posted(states, now + RETRY_MILLIS));
+                            long asked = result.retryAfterSeconds() * 1_000;
+                            posted.put(
+                                    receiver,
+                                    new Posted(
+                                            url,
+                                            states,
+                                            now + Math.max(RETRY_MILLIS, asked),
+                                            asked > 0));
                         }
                     });
         }
     }
 
     /** The request that posts {@code alerts} to the Alertmanager at {@code url}. */
-    static HttpCall call(String url, List<Alert> alerts, long now) {
+    static HttpCall call(int tenant, String url, List<Alert> alerts, long now) {
         return new HttpCall(
                 "POST",
                 url.replaceFirst("/*$", "/api/v2/alerts"),
                 Map.of("Content-Type", "application/json"),
                 Json.write(alerts.stream().map(alert -> postable(alert, now)).toList()),
-                Reach.PUBLIC);
+                tenant);
     }
 
     private static Map<String, Object> postable(Alert alert, long now) {

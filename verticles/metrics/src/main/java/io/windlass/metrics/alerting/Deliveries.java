@@ -3,6 +3,7 @@ package io.windlass.metrics.alerting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.windlass.base.wire.Urls;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -39,6 +41,9 @@ final class Deliveries {
     /** The attempts whose outcome is not logged yet, by tenant and message id. */
     private final Map<String, Future<Void>> sending = new ConcurrentHashMap<>();
 
+    /** The messages whose receiver has asked for a pause, by the same key. */
+    private final Set<String> held = ConcurrentHashMap.newKeySet();
+
     Deliveries(Vertx vertx, Entries entries, NotificationSender sender) {
         this.vertx = vertx;
         this.entries = entries;
@@ -57,6 +62,7 @@ final class Deliveries {
                 board.messages.values().stream()
                         .filter(message -> message.nextAt() <= roundAt)
                         .filter(message -> !sending.containsKey(key(tenant, message)))
+                        .filter(message -> !held.contains(key(tenant, message)))
                         .limit(Math.max(0, SENDING_MAX - sending.size()))
                         .map(message -> message.again(now))
                         .toList();
@@ -103,16 +109,21 @@ final class Deliveries {
             LOG.warn(
                     "{} to {} of receiver {} {}: {}",
                     message.way(),
-                    message.to(),
+                    Urls.masked(message.to()),
                     message.receiver(),
                     isOver ? "is given up" : "is sent again",
                     result.words());
         }
         if (isOver) {
             remove(tenant, message, 1, finish);
-        } else {
-            finish.run();
+            return;
         }
+        if (result.retryAfterSeconds() > 0 && held.add(key(tenant, message))) {
+            vertx.setTimer(
+                    TimeUnit.SECONDS.toMillis(result.retryAfterSeconds()),
+                    timer -> held.remove(key(tenant, message)));
+        }
+        finish.run();
     }
 
     /** Removes a message from the log. While the log refuses, only the removal is repeated. */

@@ -10,11 +10,11 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
-import io.windlass.kernel.effect.HttpCall.Reach;
 import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.webhook.StandardWebhooks;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -48,8 +48,11 @@ final class NotificationSender {
             case WEBHOOK ->
                     outside.send(
                             StandardWebhooks.post(
+                                    tenant,
                                     message.to(),
-                                    message.secret(),
+                                    message.secret().isEmpty()
+                                            ? List.of()
+                                            : List.of(message.secret()),
                                     message.id(),
                                     nowMillis / 1000,
                                     message.body()),
@@ -116,6 +119,8 @@ final class NotificationSender {
                                 ways.phoneFrom(),
                                 "text",
                                 message.body()));
-        outside.send(new HttpCall("POST", ways.phoneUrl(), headers, body, Reach.ANY), onResult);
+        outside.send(
+                new HttpCall("POST", ways.phoneUrl(), headers, body, HttpCall.OF_SETTINGS),
+                onResult);
     }
 }

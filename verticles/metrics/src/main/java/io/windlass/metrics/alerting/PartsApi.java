@@ -2,6 +2,7 @@ package io.windlass.metrics.alerting;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.base.wire.Urls;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry;
@@ -84,10 +85,12 @@ public final class PartsApi {
         return AlertResponse.ok(withName(name, text));
     }
 
-    /** A part with its name first. The secret of a webhook is never told. */
+    /** A part with its name first. Secrets and passwords are never told. */
     private static JsonNode withName(String name, String text) {
         ObjectNode node = Json.MAPPER.createObjectNode().put("name", name);
-        Json.tree(text).properties().forEach(one -> node.set(one.getKey(), one.getValue()));
+        Json.tree(Urls.masked(text))
+                .properties()
+                .forEach(one -> node.set(one.getKey(), one.getValue()));
         if (node.get("webhook") instanceof ObjectNode webhook) {
             webhook.remove("secret");
         }
@@ -222,7 +225,10 @@ public final class PartsApi {
                                     rounds.outside()
                                             .send(
                                                     AlertmanagerClient.call(
-                                                            url, List.of(alert), now),
+                                                            query.tenant(),
+                                                            url,
+                                                            List.of(alert),
+                                                            now),
                                                     done)));
         }
         return AlertResponse.ok(
@@ -242,7 +248,7 @@ public final class PartsApi {
                         result ->
                                 new Trial(
                                         way,
-                                        to,
+                                        Urls.masked(to),
                                         result.isSuccess(),
                                         result.isSuccess() ? "ok" : result.words()));
     }

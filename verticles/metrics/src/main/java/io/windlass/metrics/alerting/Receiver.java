@@ -1,8 +1,8 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.base.wire.Urls;
+import io.windlass.edge.node.outbound.HttpUrl;
 import io.windlass.kernel.webhook.StandardWebhooks;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -89,12 +89,9 @@ record Receiver(Email email, Webhook webhook, Phone phone, Alertmanager alertman
     }
 
     private static boolean isUrl(String text) {
-        try {
-            URI url = new URI(text == null ? "" : text);
-            boolean web = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
-            return web && url.getHost() != null && text.length() <= URL_CHARS_MAX;
-        } catch (URISyntaxException malformed) {
-            return false;
+        if (text != null && Urls.hasMask(text)) {
+            throw AlertingException.invalid(Urls.maskRefusal("url"));
         }
+        return text != null && text.length() <= URL_CHARS_MAX && HttpUrl.read(text).isPresent();
     }
 }

@@ -29,6 +29,11 @@ public final class AlertsFeature implements Feature<Alerts> {
     }
 
     @Override
+    public List<String> webhookEvents() {
+        return List.of("alert.firing", "alert.resolved");
+    }
+
+    @Override
     public List<RowType<?>> tables() {
         return Alerts.TABLES;
     }
@@ -62,7 +67,10 @@ public final class AlertsFeature implements Feature<Alerts> {
                                 "/v1/alert-entries/{place}",
                                 Endpoint.Scope.OPERATE,
                                 "Lists the stored alerting state; internal")
-                        .asks(AlertsQuestion.ListEntries.class, AlertsQuestion.Page.class));
+                        .asks(
+                                AlertsQuestion.ListEntries.class,
+                                AlertsQuestion.Page.class,
+                                (list, request) -> list.withoutPasswords()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.windlass.metrics.alertstore;
 
+import io.windlass.base.wire.Urls;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
@@ -8,6 +9,7 @@ import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Questions to committed rows. */
 public sealed interface AlertsQuestion extends Question<Alerts> {
@@ -23,19 +25,27 @@ public sealed interface AlertsQuestion extends Question<Alerts> {
             implements AlertsQuestion {
         @Override
         public Finding<Alerts> ask(Alerts committed, Moment now) {
-            return new Finding.Found<>(
-                    Answer.done(
-                            new Page(
-                                    committed.version(tenant),
-                                    committed.index.page(tenant, place).stream()
-                                            .map(AlertsQuestion::shown)
-                                            .toList())));
+            return page(committed, text -> text);
+        }
+
+        /** The same question for clients. */
+        Question<Alerts> withoutPasswords() {
+            return (committed, now) -> page(committed, Urls::masked);
+        }
+
+        private Finding<Alerts> page(Alerts committed, UnaryOperator<String> texts) {
+            List<Shown> entries =
+                    committed.index.page(tenant, place).stream()
+                            .map(listed -> shown(listed, texts))
+                            .toList();
+            return new Finding.Found<>(Answer.done(new Page(committed.version(tenant), entries)));
         }
     }
 
-    private static Shown shown(EntryIndex.Listed listed) {
+    private static Shown shown(EntryIndex.Listed listed, UnaryOperator<String> texts) {
         Entry entry = listed.entry();
-        return new Shown(listed.row(), entry.id().kind(), entry.id().name(), entry.text());
+        return new Shown(
+                listed.row(), entry.id().kind(), entry.id().name(), texts.apply(entry.text()));
     }
 
     /** The answer to {@link ListEntries}. */

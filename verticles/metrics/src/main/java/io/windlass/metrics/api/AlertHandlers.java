@@ -145,8 +145,7 @@ public final class AlertHandlers {
         ApiHandler.Call own = new AlertCall(call, path.path().startsWith("/api/"));
         ApiHandler.Call led = path.path().equals(RULES) ? forwarder.byLeader(RULES, own) : own;
         all.add(
-                new DescribedHandler(
-                        hasBody ? path.takes(DescribedPath.JSON) : path,
-                        new ApiHandler(shared, scope, hasBody ? BODY_BYTES : 0, led)));
+                new ApiHandler(shared, scope, hasBody ? BODY_BYTES : 0, led)
+                        .at(hasBody ? path.takes(DescribedPath.JSON) : path));
     }
 }

@@ -6,12 +6,15 @@ import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.BodyLimit;
+import io.windlass.edge.http.handler.DescribedHandler;
+import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.http.openapi.DescribedPath;
 import io.windlass.edge.listener.BodyRoom;
-import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Permission;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -32,13 +35,23 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
     /**
      * The parts that all handlers have in common.
      *
+     * @param system their name in grants
      * @param bodies the memory for bodies
      */
-    public record Shared(Gate gate, BodyRoom bodies, Workers workers) {}
+    public record Shared(String system, HttpGate gate, BodyRoom bodies, Workers workers) {}
 
     /** Answers requests, on a worker. */
     interface Call {
         ApiAnswer answer(ApiRequest asked) throws IOException;
+    }
+
+    /** This handler at {@code path}, with its grant in the description. */
+    DescribedHandler at(DescribedPath path) {
+        return new DescribedHandler(path.granted(permission().grant()), this);
+    }
+
+    private Permission permission() {
+        return Permission.of(shared.system(), scope);
     }
 
     @Override
@@ -48,7 +61,7 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
 
     @Override
     public void open(HttpServerRequest request, List<String> path, long startNanos) {
-        Gate.Entry entry = shared.gate().admit(Responder.authorization(request), scope);
+        HttpGate.Entry entry = shared.gate().admit(request, permission());
         boolean hasBody = !request.method().equals(HttpMethod.GET);
         int most = hasBody ? bodyBytes : 0;
         new BodyCollector(
@@ -57,7 +70,7 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
                         new BodyCollector.Receiver() {
                             @Override
                             public void body(byte[] bytes) {
-                                serve(request, ((Gate.Entry.In) entry).caller(), path, bytes);
+                                serve(request, entry.caller(), path, bytes);
                             }
 
                             @Override
@@ -85,13 +98,22 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
                             return call.answer(
                                     new ApiRequest(caller.tenant(), path, parameters, bytes));
                         })
-                .onSuccess(
-                        answer ->
-                                Responder.send(
-                                        request.response(),
-                                        answer.status(),
-                                        answer.type(),
-                                        answer.body()))
+                .onSuccess(answer -> send(request, caller, answer))
                 .onFailure(bug -> Responder.fail(request.response(), bug));
+    }
+
+    private void send(HttpServerRequest request, Caller caller, ApiAnswer answer) {
+        Runnable send =
+                () ->
+                        Responder.send(
+                                request.response(), answer.status(), answer.type(), answer.body());
+        boolean isChange =
+                !request.method().equals(HttpMethod.GET)
+                        && !request.method().equals(HttpMethod.HEAD);
+        if (isChange && scope == Endpoint.Scope.OPERATE) {
+            caller.record(HttpGate.action(request), answer.status(), send);
+        } else {
+            send.run();
+        }
     }
 }

@@ -188,6 +188,6 @@ public final class MetricsHandlers {
     }
 
     private void add(DescribedPath path, ApiHandler handler) {
-        all.add(new DescribedHandler(path, handler));
+        all.add(handler.at(path));
     }
 }

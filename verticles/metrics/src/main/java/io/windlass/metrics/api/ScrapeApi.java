@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.vertx.core.buffer.Buffer;
+import io.windlass.base.wire.Urls;
 import io.windlass.edge.http.handler.MediaTypes;
+import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.metrics.alerting.ScrapeNotes;
@@ -50,6 +52,12 @@ public final class ScrapeApi {
                     "the name of a scrape job has from 1 to " + NAME_CHARS_MAX + " characters");
         }
         ScrapeJob job = ScrapeJob.read(asked.tenant(), name, asked.body());
+        if (job.file().isPresent() && !scrapes.mayNameFiles(asked.tenant())) {
+            return ApiAnswer.problem(Gate.forbidden(Scrapes.NO_FILES));
+        }
+        if (job.http().filter(Urls::hasMask).isPresent()) {
+            throw QueryException.badData(Urls.maskRefusal("http"));
+        }
         notes.put(asked.tenant(), name, job.body().toString());
         follow(asked.tenant());
         return json(described(job));
@@ -98,6 +106,7 @@ public final class ScrapeApi {
     private static ObjectNode described(ScrapeJob job) {
         ObjectNode node = JSON.createObjectNode().put("name", job.name());
         node.setAll(job.body());
+        job.http().ifPresent(url -> node.put("http", Urls.masked(url)));
         return node.put("interval_seconds", job.intervalSeconds());
     }
 

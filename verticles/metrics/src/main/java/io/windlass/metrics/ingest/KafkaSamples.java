@@ -4,6 +4,7 @@ import io.windlass.edge.external.kafka.KafkaSettings;
 import io.windlass.metrics.tsdb.SampleTopic;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,17 +55,17 @@ public final class KafkaSamples implements SampleTopic {
     private KafkaConsumer<byte[], byte[]> connected() {
         if (consumer.isEmpty()) {
             Map<String, Object> options =
-                    Map.of(
-                            "bootstrap.servers",
-                            settings.servers(),
-                            "group.id",
-                            GROUP,
-                            "auto.offset.reset",
-                            "earliest",
-                            "enable.auto.commit",
-                            "false",
-                            "session.timeout.ms",
-                            "10000");
+                    new HashMap<>(
+                            settings.client(
+                                    Map.of(
+                                            "group.id",
+                                            GROUP,
+                                            "auto.offset.reset",
+                                            "earliest",
+                                            "enable.auto.commit",
+                                            "false",
+                                            "session.timeout.ms",
+                                            "10000")));
             consumer =
                     Optional.of(
                             new KafkaConsumer<>(

@@ -2,6 +2,7 @@ package io.windlass.metrics.remote;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -21,7 +22,7 @@ public final class RemoteOutputs {
     public RemoteOutputs(Vertx vertx, Goals to, SampleStores stores, LongSupplier clock) {
         this.stores = stores;
         this.copies = new ReplicationWorker(vertx, to.nodes(), stores, clock);
-        this.forwarding = to.forward().map(one -> new SampleForwarding(vertx, one));
+        this.forwarding = to.forward().map(one -> new SampleForwarding(vertx, one, to.egress()));
     }
 
     /**
@@ -29,8 +30,10 @@ public final class RemoteOutputs {
      *
      * @param nodes the others of the cluster
      * @param forward another store that gets all samples
+     * @param egress the way to it, and to the targets of scrapes
      */
-    public record Goals(ClusterPeers nodes, Optional<RemoteWriteTarget> forward) {}
+    public record Goals(
+            ClusterPeers nodes, Optional<RemoteWriteTarget> forward, EgressSettings egress) {}
 
     /** The forwarding to a remote store, if one is configured. */
     public Optional<SampleForwarding> forwarding() {

@@ -4,11 +4,16 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.RequestOptions;
+import io.vertx.core.http.PoolOptions;
+import io.windlass.base.wire.Urls;
+import io.windlass.edge.node.outbound.Egress;
+import io.windlass.edge.node.outbound.EgressSettings;
+import io.windlass.edge.node.outbound.RetryAfter;
+import io.windlass.kernel.effect.HttpCall;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +30,7 @@ public final class SampleForwarding {
     private static final long WAITING_BYTES_MAX = 64 << 20;
     private static final long TURN_MILLIS = 1_000;
     private static final long PAUSE_MILLIS_MAX = 30_000;
+    private static final int CONNECT_MILLIS = 5_000;
     private static final int ANSWER_MILLIS = 30_000;
     private static final int LAST_SECONDS = 5;
     private static final int TOO_MANY = 429;
@@ -34,7 +40,7 @@ public final class SampleForwarding {
 
     private final Vertx vertx;
     private final RemoteWriteTarget to;
-    private final HttpClient client;
+    private final Egress client;
     private final ForwardQueue queue = new ForwardQueue(WAITING_BYTES_MAX);
     private final AtomicLong sent = new AtomicLong();
     private final Promise<Void> end = Promise.promise();
@@ -45,11 +51,15 @@ public final class SampleForwarding {
     private boolean hasRefused;
 
     /** Creates the sender without starting it. */
-    public SampleForwarding(Vertx vertx, RemoteWriteTarget to) {
+    public SampleForwarding(Vertx vertx, RemoteWriteTarget to, EgressSettings egress) {
         this.vertx = vertx;
         this.to = to;
         this.client =
-                vertx.createHttpClient(new HttpClientOptions().setConnectTimeout(ANSWER_MILLIS));
+                new Egress(
+                        vertx,
+                        egress,
+                        new HttpClientOptions().setConnectTimeout(CONNECT_MILLIS),
+                        new PoolOptions());
     }
 
     /** Begins with the samples that come from now on. */
@@ -93,38 +103,37 @@ public final class SampleForwarding {
         ForwardQueue.Request request = current.get();
         post(request)
                 .onSuccess(answer -> answered(request, answer))
-                .onFailure(trouble -> later(String.valueOf(trouble.getMessage())));
+                .onFailure(trouble -> later(String.valueOf(trouble.getMessage()), 0));
     }
 
     private Future<Answer> post(ForwardQueue.Request request) {
-        RequestOptions options =
-                new RequestOptions()
-                        .setMethod(HttpMethod.POST)
-                        .setAbsoluteURI(to.url())
-                        .setTimeout(ANSWER_MILLIS)
-                        .setIdleTimeout(ANSWER_MILLIS)
-                        .putHeader("Content-Type", "application/x-protobuf")
-                        .putHeader("Content-Encoding", "snappy")
-                        .putHeader("X-Prometheus-Remote-Write-Version", "0.1.0")
-                        .putHeader("X-Scope-OrgID", Integer.toUnsignedString(request.tenant()));
-        if (!to.token().isEmpty()) {
-            options.putHeader("Authorization", "Bearer " + to.token());
-        }
-        return client.request(options)
-                .compose(post -> post.send(Buffer.buffer(request.body())))
+        return client.request(HttpCall.OF_SETTINGS, HttpMethod.POST, to.url(), ANSWER_MILLIS)
+                .compose(post -> send(post, request))
                 .compose(Answer::read)
                 .timeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
     }
 
+    private Future<HttpClientResponse> send(HttpClientRequest post, ForwardQueue.Request request) {
+        post.putHeader("Content-Type", "application/x-protobuf")
+                .putHeader("Content-Encoding", "snappy")
+                .putHeader("X-Prometheus-Remote-Write-Version", "0.1.0")
+                .putHeader("X-Scope-OrgID", Integer.toUnsignedString(request.tenant()));
+        if (!to.token().isEmpty()) {
+            post.putHeader("Authorization", "Bearer " + to.token());
+        }
+        return post.send(Buffer.buffer(request.body()));
+    }
+
     /** The response of the remote store. */
-    private record Answer(int status, String words) {
+    private record Answer(int status, String words, long retryAfterSeconds) {
         static Future<Answer> read(HttpClientResponse response) {
             return response.body()
                     .map(
                             body -> {
                                 int length = Math.min(body.length(), WORDS_MAX);
                                 String words = body.getString(0, length).strip();
-                                return new Answer(response.statusCode(), words);
+                                return new Answer(
+                                        response.statusCode(), words, RetryAfter.seconds(response));
                             });
         }
     }
@@ -132,7 +141,7 @@ public final class SampleForwarding {
     private void answered(ForwardQueue.Request request, Answer answer) {
         String words = answer.status() + " " + answer.words();
         if (answer.status() == TOO_MANY || answer.status() >= SERVER_ERROR) {
-            later(words);
+            later(words, answer.retryAfterSeconds());
             return;
         }
         boolean isTaken = answer.status() <= DONE_MAX;
@@ -143,9 +152,9 @@ public final class SampleForwarding {
         }
         synchronized (this) {
             if (!isTaken && !hasRefused) {
-                LOG.warn("{} rejects samples: {}", to.url(), words);
+                LOG.warn("{} rejects samples: {}", Urls.masked(to.url()), words);
             } else if (pauseMillis > 0) {
-                LOG.info("{} accepts samples again", to.url());
+                LOG.info("{} accepts samples again", Urls.masked(to.url()));
             }
             hasRefused = !isTaken;
             pauseMillis = 0;
@@ -155,13 +164,14 @@ public final class SampleForwarding {
         send();
     }
 
-    /** Retries the request with increasing backoff. */
-    private synchronized void later(String why) {
+    /** Retries the request with increasing backoff, and not before {@code secondsMin}. */
+    private synchronized void later(String why, long secondsMin) {
         if (pauseMillis == 0) {
-            LOG.warn("{} is unreachable; samples are queued: {}", to.url(), why);
+            LOG.warn("{} is unreachable; samples are queued: {}", Urls.masked(to.url()), why);
         }
         pauseMillis = Math.min(PAUSE_MILLIS_MAX, Math.max(TURN_MILLIS, 2 * pauseMillis));
-        vertx.setTimer(pauseMillis, timer -> goOn());
+        vertx.setTimer(
+                Math.max(pauseMillis, TimeUnit.SECONDS.toMillis(secondsMin)), timer -> goOn());
         if (isStopping) {
             end.tryComplete();
         }

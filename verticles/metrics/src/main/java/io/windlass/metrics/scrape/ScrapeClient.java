@@ -5,14 +5,16 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
-import io.vertx.core.http.RequestOptions;
+import io.windlass.edge.node.outbound.Egress;
+import io.windlass.edge.node.outbound.EgressSettings;
+import io.windlass.edge.node.outbound.ResponseBody;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.metrics.ingest.Exposition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,22 +27,26 @@ public final class ScrapeClient {
     private static final int BYTES_MAX = 32 << 20;
     public static final int TIMEOUT_MILLIS = 10_000;
     private static final int CONNECTIONS = 4;
-    private static final int OK = 200;
 
     private final Vertx vertx;
     private final Context context;
-    private final HttpClient client;
+    private final Egress egress;
+    private final boolean isLegacy;
 
     /**
      * A client without connections.
      *
      * @param context whose event loop has them
+     * @param isLegacy whether the jobs of every tenant count as the owner's
      */
-    public ScrapeClient(Vertx vertx, Context context) {
+    public ScrapeClient(Vertx vertx, Context context, EgressSettings settings, boolean isLegacy) {
+        this.isLegacy = isLegacy;
         this.vertx = vertx;
         this.context = context;
-        this.client =
-                vertx.createHttpClient(
+        this.egress =
+                new Egress(
+                        vertx,
+                        settings,
                         new HttpClientOptions()
                                 .setConnectTimeout(TIMEOUT_MILLIS)
                                 .setDecompressionSupported(true),
@@ -48,8 +54,9 @@ public final class ScrapeClient {
     }
 
     /** The metrics of a target. */
-    Future<Scrape.Page> metrics(String address) {
+    Future<Scrape.Page> metrics(int tenant, String address) {
         return get(
+                tenant,
                 address,
                 Exposition.ACCEPT,
                 (response, body) -> {
@@ -59,11 +66,19 @@ public final class ScrapeClient {
                 });
     }
 
-    Future<byte[]> http(String address) {
-        return get(address, "application/json", (response, body) -> body.getBytes());
+    Future<byte[]> http(int tenant, String address) {
+        return get(tenant, address, "application/json", (response, body) -> body.getBytes());
     }
 
-    Future<byte[]> file(String path) {
+    /** Whether the jobs of {@code tenant} may name files of this host and private addresses. */
+    boolean isOwner(int tenant) {
+        return isLegacy || tenant == Principal.OWNER;
+    }
+
+    Future<byte[]> file(int tenant, String path) {
+        if (!isOwner(tenant)) {
+            return Future.failedFuture(Scrapes.NO_FILES);
+        }
         return vertx.executeBlocking(
                 () -> {
                     Path file = Path.of(path);
@@ -78,20 +93,26 @@ public final class ScrapeClient {
         T make(HttpClientResponse response, Buffer body);
     }
 
-    private <T> Future<T> get(String address, String accept, Maker<T> maker) {
+    private <T> Future<T> get(int tenant, String address, String accept, Maker<T> maker) {
         Promise<T> page = Promise.promise();
         context.runOnContext(
                 begin -> {
                     try {
-                        RequestOptions options =
-                                new RequestOptions()
-                                        .setMethod(HttpMethod.GET)
-                                        .setAbsoluteURI(address)
-                                        .setTimeout(TIMEOUT_MILLIS)
-                                        .putHeader(HttpHeaders.ACCEPT, accept);
-                        client.request(options)
-                                .compose(request -> send(request, page.future()))
-                                .compose(response -> read(response, maker))
+                        egress.request(
+                                        isOwner(tenant) ? Principal.OWNER : tenant,
+                                        HttpMethod.GET,
+                                        address,
+                                        TIMEOUT_MILLIS)
+                                .compose(
+                                        request ->
+                                                send(
+                                                        request.putHeader(
+                                                                HttpHeaders.ACCEPT, accept),
+                                                        page.future()))
+                                .compose(
+                                        response ->
+                                                ResponseBody.read(response, BYTES_MAX)
+                                                        .map(body -> maker.make(response, body)))
                                 .timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                                 .onComplete(page);
                     } catch (RuntimeException malformed) {
@@ -105,24 +126,5 @@ public final class ScrapeClient {
     private static Future<HttpClientResponse> send(HttpClientRequest request, Future<?> page) {
         page.onFailure(failure -> request.reset());
         return request.send();
-    }
-
-    private static <T> Future<T> read(HttpClientResponse response, Maker<T> maker) {
-        if (response.statusCode() != OK) {
-            return Future.failedFuture("server returned HTTP status " + response.statusCode());
-        }
-        Promise<T> page = Promise.promise();
-        Buffer body = Buffer.buffer();
-        response.exceptionHandler(page::tryFail);
-        response.handler(
-                piece -> {
-                    body.appendBuffer(piece);
-                    if (body.length() > BYTES_MAX) {
-                        page.tryFail("the page has more than " + BYTES_MAX + " bytes");
-                        response.request().connection().close();
-                    }
-                });
-        response.endHandler(end -> page.tryComplete(maker.make(response, body)));
-        return page.future();
     }
 }

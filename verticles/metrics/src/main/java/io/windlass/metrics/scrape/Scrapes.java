@@ -18,6 +18,9 @@ import org.slf4j.LoggerFactory;
  * targets of files and addresses are looked up again every half minute. Any thread but event loops.
  */
 public final class Scrapes {
+    /** The reason why a job of another tenant has no {@code file}. */
+    public static final String NO_FILES = "only tenant 0 may name files of the host: use http";
+
     private static final Logger LOG = LoggerFactory.getLogger(Scrapes.class);
     private static final int TARGETS_MAX = 10_000;
 
@@ -32,6 +35,11 @@ public final class Scrapes {
     public Scrapes(Scraper.Surroundings around, ScrapeClient pages) {
         this.around = around;
         this.pages = pages;
+    }
+
+    /** Whether the jobs of {@code tenant} may name files of this host. */
+    public boolean mayNameFiles(int tenant) {
+        return pages.isOwner(tenant);
     }
 
     /** Scrapes a target that no job has, until the node stops. */
@@ -96,9 +104,22 @@ public final class Scrapes {
     public synchronized void discover() {
         jobs.forEach(
                 (key, job) -> {
-                    job.file().ifPresent(path -> discover(key, job, "file", pages.file(path)));
+                    job.file()
+                            .ifPresent(
+                                    path ->
+                                            discover(
+                                                    key,
+                                                    job,
+                                                    "file",
+                                                    pages.file(job.tenant(), path)));
                     job.http()
-                            .ifPresent(address -> discover(key, job, "http", pages.http(address)));
+                            .ifPresent(
+                                    address ->
+                                            discover(
+                                                    key,
+                                                    job,
+                                                    "http",
+                                                    pages.http(job.tenant(), address)));
                 });
     }
 
@@ -156,7 +177,10 @@ public final class Scrapes {
         for (Target target : wanted) {
             if (!scrapers.containsKey(target) && scrapers.size() < TARGETS_MAX) {
                 Scraper scraper =
-                        new Scraper(around, target, () -> pages.metrics(target.address()));
+                        new Scraper(
+                                around,
+                                target,
+                                () -> pages.metrics(target.tenant(), target.address()));
                 scrapers.put(target, scraper);
                 scraper.start();
             }

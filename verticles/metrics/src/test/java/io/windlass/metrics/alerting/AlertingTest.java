@@ -331,6 +331,7 @@ class AlertingTest {
         List<Long> validMillis = new ArrayList<>();
         AlertmanagerClient relay =
                 new AlertmanagerClient(
+                        0,
                         (call, onResult) -> {
                             HttpCall post = (HttpCall) call;
                             assertEquals("http://am:9093/api/v2/alerts", post.url());

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.vertx.core.Vertx;
+import io.windlass.edge.node.outbound.AddressPolicy;
+import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.Selectors;
@@ -48,7 +50,11 @@ class SampleForwardingTest {
         server.createContext("/api/v1/write", this::take);
         server.start();
         String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/api/v1/write";
-        forwarding = new SampleForwarding(vertx, new RemoteWriteTarget(url, "secret"));
+        forwarding =
+                new SampleForwarding(
+                        vertx,
+                        new RemoteWriteTarget(url, "secret"),
+                        EgressSettings.of(new AddressPolicy(List.of(), false)));
         forwarding.start(here);
     }
 

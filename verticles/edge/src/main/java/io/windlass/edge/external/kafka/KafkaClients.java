@@ -100,14 +100,9 @@ final class KafkaClients {
     }
 
     private Map<String, Object> common() {
-        int millis = (int) PATIENCE.toMillis();
+        String millis = Long.toString(PATIENCE.toMillis());
         return new HashMap<>(
-                Map.of(
-                        "bootstrap.servers",
-                        settings.servers(),
-                        "request.timeout.ms",
-                        millis,
-                        "default.api.timeout.ms",
-                        millis));
+                settings.client(
+                        Map.of("request.timeout.ms", millis, "default.api.timeout.ms", millis)));
     }
 }

@@ -44,6 +44,8 @@ final class RedisLine {
                         .setConnectTimeout(CONNECT_MILLIS)
                         .setTcpKeepAlive(true)
                         .setTcpUserTimeout((int) TimeUnit.SECONDS.toMillis(REPLY_SECONDS));
+        tcp.setHostnameVerificationAlgorithm("HTTPS");
+        settings.trust().ifPresent(tcp::setTrustOptions);
         Redis client =
                 Redis.createClient(
                         vertx,

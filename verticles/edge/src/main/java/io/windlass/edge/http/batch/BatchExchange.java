@@ -5,6 +5,7 @@ import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.request.BatchContext;
+import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.QueryString;
 import io.windlass.kernel.answer.Malformed;
@@ -52,6 +53,10 @@ final class BatchExchange implements BodyCollector.Receiver {
 
     @Override
     public void body(byte[] bytes) {
+        if (!context.orElseThrow().caller().isValid()) {
+            answer(Gate.ENDED);
+            return;
+        }
         if (bytes.length > 0 && !MediaTypes.isJson(request)) {
             answer(MediaTypes.unsupported(request, "application/json or application/x-ndjson"));
             return;

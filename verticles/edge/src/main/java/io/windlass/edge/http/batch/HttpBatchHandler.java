@@ -2,16 +2,15 @@ package io.windlass.edge.http.batch;
 
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.handler.BodyLimit;
+import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.HttpMeters;
 import io.windlass.edge.http.handler.MediaTypes;
-import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.request.BatchContext;
-import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
-import io.windlass.kernel.endpoint.Access;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Service;
@@ -22,15 +21,15 @@ import java.util.Optional;
  * Serves a batch endpoint, either as one JSON object or as NDJSON with one result per line.
  *
  * @param batch the endpoint
- * @param access the scope required for the batch and its items
+ * @param permission the right required for the batch and its items
  * @param gate admits or refuses callers
  * @param body the body size limit
  * @param heavy parses and renders large batches off the event loop
  */
 public record HttpBatchHandler<S>(
         BatchEndpoint<S> batch,
-        Access access,
-        Gate gate,
+        Permission permission,
+        HttpGate gate,
         BodyLimit body,
         HeavyWork heavy,
         HttpMeters.EndpointMeter meter)
@@ -46,8 +45,8 @@ public record HttpBatchHandler<S>(
             HeavyWork heavy) {
         return new HttpBatchHandler<>(
                 BatchEndpoint.of(feature, endpoint, verb, service),
-                endpoint.access(),
-                new Gate(shared.callers()),
+                Permission.of(feature.access(), verb.item()),
+                new HttpGate(shared.callers()),
                 new BodyLimit(BatchLimits.DEFAULT.bodyBytesMax(), shared.bodies()),
                 heavy,
                 shared.meters().of(endpoint.method() + " " + endpoint.path(), service));
@@ -55,9 +54,9 @@ public record HttpBatchHandler<S>(
 
     @Override
     public void open(HttpServerRequest request, List<String> path, long startNanos) {
-        Gate.Entry entry = gate.admit(Responder.authorization(request), access);
+        HttpGate.Entry entry = gate.admit(request, permission);
         BatchExchange exchange = new BatchExchange(this, request, startNanos);
-        if (!(entry instanceof Gate.Entry.In in)) {
+        if (entry.refusal().isPresent()) {
             exchange.refuse(entry.refusal());
             return;
         }
@@ -65,7 +64,12 @@ public record HttpBatchHandler<S>(
             exchange.refuse(Optional.of(Problem.OVERLOADED));
             return;
         }
-        BatchContext context = new BatchContext(in.caller(), path);
+        BatchContext context =
+                new BatchContext(
+                        entry.caller(),
+                        path,
+                        Optional.of(permission)
+                                .filter(item -> !item.allowsAll(entry.caller().principal())));
         if (!MediaTypes.isLines(request)) {
             exchange.begin(context);
             return;

@@ -129,6 +129,8 @@ final class LineExchange implements LineSplitter.Receiver {
         try {
             if (isDraining) {
                 drain(bytes.length());
+            } else if (!context.caller().isValid()) {
+                request.connection().close();
             } else {
                 lines.feed(bytes);
                 callGathered();

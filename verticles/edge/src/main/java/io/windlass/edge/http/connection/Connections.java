@@ -5,7 +5,9 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.impl.HttpServerConnection;
+import io.windlass.edge.access.Caller;
+import io.windlass.edge.access.Callers;
+import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.Refusals;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.listener.ConnectionBounds;
@@ -14,10 +16,8 @@ import io.windlass.edge.listener.SlowClients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -43,19 +43,22 @@ public final class Connections {
     private static final int PINGS_PER_TIMEOUT = 3;
 
     private final Map<HttpConnection, State> states = new HashMap<>();
-    private final Set<TextSocket> sockets = new HashSet<>();
+    private final Map<TextSocket, SocketLease> sockets = new HashMap<>();
     private final OpenConnections open;
     private final ConnectionBounds bounds;
     private final HttpTimes times;
+    private final Callers callers;
 
     /**
      * @param open the connection count of all servers of the node
      * @param sizes the limits beyond which new connections are closed
+     * @param callers knows the tokens that renew a connection
      */
-    public Connections(OpenConnections open, HttpSizes sizes, HttpTimes times) {
+    public Connections(OpenConnections open, HttpSizes sizes, HttpTimes times, Callers callers) {
         this.open = open;
         this.bounds = sizes.bounds();
         this.times = times;
+        this.callers = callers;
     }
 
     private static final class State {
@@ -98,11 +101,12 @@ public final class Connections {
         return Math.max(1, Math.min(CHECK_MILLIS_MAX, shortest.toMillis() / CHECKS_PER_TIMEOUT));
     }
 
-    /** Closes connections that have timed out. */
+    /** Closes connections that have timed out, and streams whose credentials have ended. */
     public void look(long nowNanos) {
         for (Map.Entry<HttpConnection, State> entry : new ArrayList<>(states.entrySet())) {
             look(entry.getKey(), entry.getValue(), nowNanos);
         }
+        sockets.values().stream().filter(SocketLease::hasEnded).toList().forEach(SocketLease::end);
     }
 
     private void look(HttpConnection connection, State state, long nowNanos) {
@@ -112,7 +116,9 @@ public final class Connections {
             return;
         }
         HttpServerRequest request = state.request.get();
-        if (!request.isEnded()) {
+        if (isStreamWithoutRight(request)) {
+            close(connection);
+        } else if (!request.isEnded()) {
             Duration rate = Duration.ofSeconds(request.bytesRead() / BYTES_PER_SECOND_MIN);
             if (waited > times.body().plus(rate).toNanos()) {
                 refuse(request);
@@ -125,11 +131,23 @@ public final class Connections {
         }
     }
 
-    private static void closeAfter(Duration limit, long waited, HttpConnection connection) {
-        if (waited <= limit.toNanos()) {
-            return;
+    private boolean isStreamWithoutRight(HttpServerRequest request) {
+        if (!request.response().headWritten() || request.response().ended()) {
+            return false;
         }
-        Channel channel = channel(connection);
+        Optional<Caller> caller = HttpGate.callerOf(request.connection());
+        caller.ifPresent(callers.renewals()::apply);
+        return caller.isPresent() && !caller.get().isValid();
+    }
+
+    private static void closeAfter(Duration limit, long waited, HttpConnection connection) {
+        if (waited > limit.toNanos()) {
+            close(connection);
+        }
+    }
+
+    private static void close(HttpConnection connection) {
+        Channel channel = HttpGate.channel(connection);
         ChannelOutboundBuffer unread = channel.unsafe().outboundBuffer();
         if (unread == null || unread.isEmpty()) {
             connection.close();
@@ -154,7 +172,7 @@ public final class Connections {
      */
     public void upgrade(HttpServerRequest request, int queueBytes, Consumer<TextSocket> onOpen) {
         State state = states.remove(request.connection());
-        Channel channel = channel(request.connection());
+        Channel channel = HttpGate.channel(request.connection());
         if (state != null) {
             // The listener must not keep the state, which refers to the whole HTTP connection.
             String address = state.address;
@@ -162,14 +180,15 @@ public final class Connections {
         }
         channel.pipeline()
                 .addFirst(new IdleStateHandler(times.idle().toNanos(), 0, 0, TimeUnit.NANOSECONDS));
+        Optional<Caller> caller = HttpGate.callerOf(request.connection());
         request.toWebSocket()
-                .map(socket -> keep(new TextSocket(socket, channel, queueBytes), channel))
+                .map(socket -> keep(new TextSocket(socket, channel, queueBytes), channel, caller))
                 .onSuccess(onOpen::accept)
                 .onFailure(trouble -> request.connection().close());
     }
 
     /** Pings a socket for as long as it is open. */
-    private TextSocket keep(TextSocket socket, Channel channel) {
+    private TextSocket keep(TextSocket socket, Channel channel, Optional<Caller> caller) {
         FinishedHandshake.release(channel);
         long millis =
                 Math.min(
@@ -178,7 +197,9 @@ public final class Connections {
         var pings =
                 channel.eventLoop()
                         .scheduleAtFixedRate(socket::ping, millis, millis, TimeUnit.MILLISECONDS);
-        sockets.add(socket);
+        SocketLease lease = new SocketLease(socket, caller, callers);
+        socket.intercept(lease::takes);
+        sockets.put(socket, lease);
         channel.closeFuture()
                 .addListener(
                         gone -> {
@@ -190,12 +211,8 @@ public final class Connections {
 
     /** Closes all WebSockets with the status "going away". */
     public void leave() {
-        new ArrayList<>(sockets)
+        new ArrayList<>(sockets.keySet())
                 .forEach(socket -> socket.close(TextSocket.CloseCode.GOING_AWAY, "the node stops"));
-    }
-
-    private static Channel channel(HttpConnection connection) {
-        return ((HttpServerConnection) connection).channelHandlerContext().channel();
     }
 
     private void closed(HttpConnection connection) {

@@ -10,6 +10,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.WebSocketFrame;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A WebSocket (RFC 6455) with text messages, pings and back-pressure.
@@ -40,6 +41,7 @@ public final class TextSocket implements PushConnection {
     private long unwritten;
     private boolean isBehind;
     private boolean isClosed;
+    private Predicate<byte[]> interceptor = message -> false;
 
     /** The close codes (section 7.4.1). */
     public enum CloseCode {
@@ -83,7 +85,18 @@ public final class TextSocket implements PushConnection {
      * Passes each text message on; a binary one or one above {@code bytesMax} closes the socket.
      */
     public void read(int bytesMax, Consumer<byte[]> onMessage) {
-        socket.frameHandler(frame -> read(frame, bytesMax, onMessage));
+        Consumer<byte[]> unlessTaken =
+                message -> {
+                    if (!interceptor.test(message)) {
+                        onMessage.accept(message);
+                    }
+                };
+        socket.frameHandler(frame -> read(frame, bytesMax, unlessTaken));
+    }
+
+    /** Shows each message to {@code taker} first; one that it takes is not passed on. */
+    void intercept(Predicate<byte[]> taker) {
+        interceptor = taker;
     }
 
     private void read(WebSocketFrame frame, int bytesMax, Consumer<byte[]> onMessage) {
@@ -104,6 +117,11 @@ public final class TextSocket implements PushConnection {
             incoming = Buffer.buffer(0);
             onMessage.accept(whole);
         }
+    }
+
+    /** The address of the client. */
+    String address() {
+        return socket.remoteAddress().hostAddress();
     }
 
     /** Stops reading. */

@@ -3,12 +3,12 @@ package io.windlass.edge.http.endpoint;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.handler.BodyLimit;
+import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.HttpMeters;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.request.EndpointCall;
-import io.windlass.edge.request.Gate;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Service;
@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 public record EndpointHandler<S>(
         EndpointCall<S> call,
-        Gate gate,
+        HttpGate gate,
         HttpMeters.EndpointMeter meter,
         BodyLimit body,
         Optional<ListedRows.Shape> rows)
@@ -35,7 +35,7 @@ public record EndpointHandler<S>(
             Feature<S> feature, Endpoint<S> endpoint, Service service, SharedHttp shared, int max) {
         return new EndpointHandler<>(
                 EndpointCall.of(feature, endpoint, service),
-                new Gate(shared.callers()),
+                new HttpGate(shared.callers()),
                 shared.meters().of(endpoint.method() + " " + endpoint.path(), service),
                 new BodyLimit(max, shared.bodies()),
                 ListedRows.Shape.of(endpoint));

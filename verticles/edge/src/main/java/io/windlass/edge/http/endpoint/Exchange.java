@@ -5,11 +5,13 @@ import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.BodyLimit;
+import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
+import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
@@ -46,11 +48,8 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
     }
 
     void begin() {
-        Gate.Entry entry =
-                handler.gate().admit(Responder.authorization(request), call.endpoint().access());
-        if (entry instanceof Gate.Entry.In in) {
-            caller = Optional.of(in.caller());
-        }
+        HttpGate.Entry entry = handler.gate().admit(request, call.permission());
+        caller = Optional.of(entry.caller());
         Optional<Problem> refusal = entry.refusal().or(call::refusal);
         BodyLimit limit = handler.hasBody() ? handler.body() : BodyLimit.NONE;
         new BodyCollector(request, limit, this).begin(refusal);
@@ -72,6 +71,11 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
 
     @Override
     public void accept(Reply reply) {
+        // A long poll can outlast the credentials that began it.
+        if (call.endpoint().access() == Endpoint.Scope.READ && !caller.orElseThrow().isValid()) {
+            answer(Gate.ENDED);
+            return;
+        }
         try {
             handler.meter()
                     .answered(
@@ -86,9 +90,13 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
         try {
             String query = request.query();
             Caller known = caller.orElseThrow();
+            if (request.bytesRead() > 0 && !known.isValid()) {
+                answer(Gate.ENDED);
+                return;
+            }
             String parameters = query == null ? "" : query;
             Read<Request> read =
-                    call.reader().read(known.tenant(), path, parameters, bytes, header());
+                    call.reader().read(known.principal(), path, parameters, bytes, header());
             call.serve(known, read, this).ifPresent(this::answer);
         } catch (RuntimeException | Error bug) {
             fail(bug);

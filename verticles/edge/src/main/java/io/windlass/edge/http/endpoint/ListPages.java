@@ -62,7 +62,7 @@ public record ListPages(
     public void ask(String query, Receiver receiver, Consumer<Problem> onTrouble) {
         call.serve(
                         caller,
-                        call.reader().read(caller.tenant(), path, query, NO_BODY, seen),
+                        call.reader().read(caller.principal(), path, query, NO_BODY, seen),
                         reply -> {
                             if (reply.answer() instanceof Answer.Accepted accepted) {
                                 receiver.page(ListedRows.of(shape, accepted.document()), reply);

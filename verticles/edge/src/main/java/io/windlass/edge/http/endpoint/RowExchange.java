@@ -6,8 +6,8 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.http.connection.EventStream;
 import io.windlass.edge.http.handler.BodyCollector;
+import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.Responder;
-import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.partition.Reply;
 import java.net.URLEncoder;
@@ -56,11 +56,7 @@ final class RowExchange {
 
     /** Starts the response; {@code path} holds the path parameters. */
     void begin(List<String> path) {
-        Gate.Entry entry =
-                handler.gate()
-                        .admit(
-                                Responder.authorization(request),
-                                handler.call().endpoint().access());
+        HttpGate.Entry entry = handler.gate().admit(request, handler.call().permission());
         Optional<Problem> refusal = entry.refusal().or(() -> BodyCollector.unexpected(request));
         if (refusal.isPresent()) {
             refuse(refusal.get());
@@ -72,7 +68,7 @@ final class RowExchange {
                 new ListPages(
                         handler.call(),
                         shape,
-                        ((Gate.Entry.In) entry).caller(),
+                        entry.caller(),
                         path,
                         Optional.ofNullable(request.headers().get(Responder.POSITION)));
         String query = firstQuery();

@@ -123,6 +123,7 @@ public final class BodyCollector implements Handler<Buffer> {
         reservedBytes = bytes;
         // Keep the reservation until the response: the parsed request is about as large.
         request.response().endHandler(answered -> releaseReservation());
+        request.response().closeHandler(gone -> releaseReservation());
         request.exceptionHandler(gone -> releaseReservation());
         body = Buffer.buffer((int) announced).appendBuffer(body);
         return true;

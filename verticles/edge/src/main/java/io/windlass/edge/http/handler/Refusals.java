@@ -28,6 +28,23 @@ public final class Refusals {
         return Problem.of(ProblemKind.NOT_FOUND, "there is nothing at this path");
     }
 
+    /** Returns the problem for a target or a header that Vert.x Web refuses with {@code status}. */
+    static Problem ofTarget(HttpServerRequest request, int status) {
+        if (status == ProblemKind.FORBIDDEN.status()) {
+            return Problem.of(ProblemKind.FORBIDDEN, "the header Origin is not valid");
+        }
+        if (status == ProblemKind.NOT_FOUND.status()) {
+            return ofPath(request, new PathTrie.Match.Absent<>());
+        }
+        return request.uri().contains("%")
+                ? Problem.of(
+                        ProblemKind.ofMalformed(QueryString.MALFORMED),
+                        "the path or the query is not percent-encoded UTF-8")
+                : Problem.of(
+                        ProblemKind.BAD_REQUEST,
+                        "the request needs a path and a valid header Host");
+    }
+
     /** Returns the problem for a body timeout. The unread rest makes the connection unusable. */
     public static Problem ofSlowBody(HttpServerRequest request) {
         request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);

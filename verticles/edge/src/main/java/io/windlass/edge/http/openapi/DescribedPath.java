@@ -1,6 +1,8 @@
 package io.windlass.edge.http.openapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.kernel.endpoint.Permission;
+import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.protocol.Page;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +20,7 @@ import java.util.regex.Pattern;
  * @param body the media type of the request's body; empty if it has none
  * @param needed the required query parameters
  * @param others the optional query parameters
+ * @param grant the grant or scope that it needs; empty until {@link #granted} declares it
  */
 public record DescribedPath(
         String tag,
@@ -28,7 +31,14 @@ public record DescribedPath(
         String answer,
         String body,
         List<String> needed,
-        List<String> others) {
+        List<String> others,
+        String grant) {
+    /** The grant of a route that needs no key. */
+    public static final String PUBLIC = "none";
+
+    /** The grant of a route that takes any key. */
+    public static final String ANY_KEY = "any";
+
     /** The media type of JSON. */
     public static final String JSON = "application/json";
 
@@ -44,52 +54,66 @@ public record DescribedPath(
     public static DescribedPath of(String tag, String endpoint, String summary) {
         String[] words = endpoint.split(" ", 2);
         return new DescribedPath(
-                tag, words[0], words[1], summary, OK, JSON, "", List.of(), List.of());
+                tag, words[0], words[1], summary, OK, JSON, "", List.of(), List.of(), "");
     }
 
     /** The path of a page of a feature. */
-    static DescribedPath of(String feature, Page<?> page) {
+    static DescribedPath of(Feature<?> feature, Page<?> page) {
         Page.About about = page.about();
-        return of(feature, page.method() + " " + page.path(), about.summary())
+        return of(feature.name(), page.method() + " " + page.path(), about.summary())
                 .answers(OK, about.answer())
                 .takes(about.body())
-                .may(about.parameters().toArray(String[]::new));
+                .may(about.parameters().toArray(String[]::new))
+                .granted(
+                        page.scope()
+                                .map(
+                                        scope ->
+                                                Permission.of(feature.access().system(), scope)
+                                                        .grant())
+                                .orElse(PUBLIC));
     }
 
     /** Returns a copy with another success status and media type. */
     public DescribedPath answers(int otherStatus, String type) {
         return new DescribedPath(
-                tag, method, path, summary, otherStatus, type, body, needed, others);
+                tag, method, path, summary, otherStatus, type, body, needed, others, grant);
     }
 
     /** Returns a copy that accepts a body of the media type {@code type}. */
     public DescribedPath takes(String type) {
-        return new DescribedPath(tag, method, path, summary, status, answer, type, needed, others);
+        return new DescribedPath(
+                tag, method, path, summary, status, answer, type, needed, others, grant);
     }
 
     /** Returns a copy with the required query parameters {@code names}. */
     public DescribedPath needs(String... names) {
         return new DescribedPath(
-                tag, method, path, summary, status, answer, body, List.of(names), others);
+                tag, method, path, summary, status, answer, body, List.of(names), others, grant);
     }
 
     /** Returns a copy with the optional query parameters {@code names}. */
     public DescribedPath may(String... names) {
         return new DescribedPath(
-                tag, method, path, summary, status, answer, body, needed, List.of(names));
+                tag, method, path, summary, status, answer, body, needed, List.of(names), grant);
+    }
+
+    /** Returns a copy that declares the grant or scope that it needs. */
+    public DescribedPath granted(String right) {
+        return new DescribedPath(
+                tag, method, path, summary, status, answer, body, needed, others, right);
     }
 
     /** Returns a copy with another HTTP method. */
     public DescribedPath by(String otherMethod) {
         return new DescribedPath(
-                tag, otherMethod, path, summary, status, answer, body, needed, others);
+                tag, otherMethod, path, summary, status, answer, body, needed, others, grant);
     }
 
     /** The operation of an OpenAPI document. */
     ObjectNode operation() {
         ObjectNode operation = Tree.object();
         String name = method.toLowerCase(Locale.ROOT) + Names.subject(path);
-        operation.put("operationId", name).put("summary", summary);
+        operation.put("operationId", name).put("summary", summary).put(OpenApi.GRANT, grant);
         operation.putArray("tags").add(tag);
         VALUE.matcher(path)
                 .results()

@@ -19,27 +19,42 @@ final class NodePaths {
                     path(
                                     "GET /v1/audit/digest",
                                     "Reads the digest of a partition's rows on this node")
-                            .needs("partition"),
+                            .needs("partition")
+                            .granted("read"),
                     path(
                                     "GET /v1/stream",
                                     "Opens a WebSocket for requests, which the manual describes")
-                            .answers(101, ""),
-                    path("POST /v1/tokens", "Creates a short-lived token for a web page")
-                            .needs("path"),
+                            .answers(101, "")
+                            .granted(DescribedPath.ANY_KEY),
                     path(
-                            "POST /v1/cluster/handover",
-                            "Transfers the leadership of this node's partitions to other nodes"),
+                                    "POST /v1/tokens",
+                                    "Creates a short-lived token for a web page or an end user")
+                            .may("path", "user", "scope", "seconds")
+                            .granted(DescribedPath.ANY_KEY),
+                    path(
+                                    "POST /v1/tokens/renew",
+                                    "Lets the streams of an older token go on under this one")
+                            .needs("previous")
+                            .granted(DescribedPath.ANY_KEY),
+                    path(
+                                    "POST /v1/cluster/handover",
+                                    "Transfers the leadership of this node's partitions to"
+                                            + " other nodes")
+                            .granted("operate"),
                     path(
                                     "POST /v1/cluster/remove",
                                     "Removes a lost node from the partitions that this node leads")
-                            .needs("node"),
+                            .needs("node")
+                            .granted("operate"),
                     path(
-                            "POST /v1/cluster/format",
-                            "Finalizes an upgrade: enables the newest format that all nodes read"));
+                                    "POST /v1/cluster/format",
+                                    "Finalizes an upgrade: enables the newest format that all"
+                                            + " nodes read")
+                            .granted("operate"));
 
     private NodePaths() {}
 
     private static DescribedPath path(String endpoint, String summary) {
-        return DescribedPath.of("node", endpoint, summary);
+        return DescribedPath.of("node", endpoint, summary).granted(DescribedPath.PUBLIC);
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.edge.http.openapi;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.feature.Feature;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,6 +18,10 @@ import java.util.stream.Stream;
 /** Writes the document that describes all endpoints of some features. */
 public final class OpenApi {
     static final String KEY = "key";
+
+    /** The member of an operation that names the grant or scope it needs. */
+    static final String GRANT = "x-windlass-grant";
+
     private static final String DESCRIPTION =
             """
             Amounts are decimal texts with at most the digits of their currency; times are RFC 3339
@@ -53,7 +58,7 @@ public final class OpenApi {
                 .put("scheme", "bearer")
                 .put(
                         "description",
-                        "An API key from the node's settings; a node without keys needs none.");
+                        "An API key, a token or a JWT; a node without keys needs none.");
     }
 
     /**
@@ -92,7 +97,14 @@ public final class OpenApi {
         TreeSet<Integer> statuses = new TreeSet<>(byStatus.keySet());
         List<Operation> operations =
                 feature.endpoints().stream()
-                        .map(one -> new Operation(feature.name(), one, statuses, schemas))
+                        .map(
+                                one ->
+                                        new Operation(
+                                                feature.name(),
+                                                Permission.of(feature.access(), one).grant(),
+                                                one,
+                                                statuses,
+                                                schemas))
                         .toList();
         // GET responses come first, so that a shared schema is named after the resource.
         operations.forEach(Operation::nameWhatIsRead);
@@ -101,7 +113,7 @@ public final class OpenApi {
             String method = operation.endpoint().method().name().toLowerCase(Locale.ROOT);
             path.set(method, operation.describe());
         }
-        feature.pages().forEach(page -> add(DescribedPath.of(feature.name(), page)));
+        feature.pages().forEach(page -> add(DescribedPath.of(feature, page)));
         sentences.own(feature.name(), feature);
         sentences.belong(
                 root.withObjectProperty("components").withObjectProperty("schemas"), feature);

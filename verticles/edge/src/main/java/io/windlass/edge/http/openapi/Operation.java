@@ -19,11 +19,17 @@ import java.util.stream.Stream;
  * Describes one endpoint.
  *
  * @param feature the name of its feature
+ * @param grant the grant that it usually needs
  * @param endpoint the endpoint
  * @param statuses the HTTP statuses of all problems of the feature
  * @param schemas collects the body schemas
  */
-record Operation(String feature, Endpoint<?> endpoint, Set<Integer> statuses, Schemas schemas) {
+record Operation(
+        String feature,
+        String grant,
+        Endpoint<?> endpoint,
+        Set<Integer> statuses,
+        Schemas schemas) {
     private static final String JSON = "application/json";
     private static final String LINES = "application/x-ndjson";
     private static final String EVENTS = "text/event-stream";
@@ -49,7 +55,9 @@ record Operation(String feature, Endpoint<?> endpoint, Set<Integer> statuses, Sc
         ObjectNode operation = Tree.object();
         operation.put("operationId", Names.operation(endpoint)).put("summary", endpoint.summary());
         operation.put("x-windlass-number", endpoint.number());
-        operation.put("description", "Scope: " + scopes() + ".");
+        operation
+                .put("description", "Scope: " + scopes() + ". Grant: " + grant + ".")
+                .put(OpenApi.GRANT, grant);
         operation.putArray("tags").add(feature);
         parameters(operation);
         body(operation);

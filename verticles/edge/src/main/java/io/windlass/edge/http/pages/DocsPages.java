@@ -7,8 +7,8 @@ import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.MediaTypes;
-import io.windlass.edge.http.handler.PathTrie;
 import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.http.handler.Routes;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.feature.Feature;
@@ -74,7 +74,7 @@ public final class DocsPages {
         this.page = Buffer.buffer(own("docs.html").toString().replace("{version}", version));
     }
 
-    public void addTo(PathTrie<HttpHandler> handlers) {
+    public void addTo(Routes handlers) {
         handlers.add("GET", "/openapi.json", description);
         HttpHandler docs = (request, path, startNanos) -> page(request.response());
         handlers.add("GET", "/docs/api", docs);
@@ -115,8 +115,7 @@ public final class DocsPages {
         Responder.send(response, 200, MediaTypes.HTML, Buffer.buffer(html));
     }
 
-    private void asset(
-            PathTrie<HttpHandler> handlers, String name, CharSequence type, String resource) {
+    private void asset(Routes handlers, String name, CharSequence type, String resource) {
         handlers.add(
                 "GET",
                 ASSETS + name,

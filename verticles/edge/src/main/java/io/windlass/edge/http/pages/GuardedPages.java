@@ -3,50 +3,88 @@ package io.windlass.edge.http.pages;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.windlass.edge.access.Caller;
 import io.windlass.edge.access.Callers;
-import io.windlass.edge.http.handler.HttpHandler;
-import io.windlass.edge.http.handler.PathTrie;
+import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.http.handler.Routes;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.partition.Reply;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * The pages of every node that need a key: tokens for web pages, and operator actions. Used on
- * event loops.
+ * The pages of every node that need a key: tokens, and operator actions. Used on event loops.
  *
  * @param status executes the queries and actions
  * @param callers the known keys
  */
 record GuardedPages(NodeStatus status, Callers callers) {
-    void addTo(PathTrie<HttpHandler> handlers) {
-        Gate gate = new Gate(callers);
+    /** No grant can name this system, so only scopes reach it. */
+    private static final String CLUSTER = "cluster";
+
+    private static final Problem NOT_OWNER =
+            Gate.forbidden("only a key of tenant 0 with the scope operate runs the cluster");
+
+    void addTo(Routes handlers) {
+        HttpGate gate = new HttpGate(callers);
+        TokenPage tokens = new TokenPage(callers);
+        handlers.add(
+                "POST", "/v1/tokens", new GuardedHandler(gate, Optional.empty(), tokens::issue));
         handlers.add(
                 "POST",
-                "/v1/tokens",
-                new GuardedHandler(gate, Endpoint.Scope.READ, new TokenPage(callers)));
+                "/v1/tokens/renew",
+                new GuardedHandler(gate, Optional.empty(), tokens::renew));
         handlers.add(
                 "GET",
                 "/v1/audit/digest",
-                new GuardedHandler(gate, Endpoint.Scope.READ, this::digest));
+                new GuardedHandler(
+                        gate,
+                        Optional.of(Permission.of(CLUSTER, Endpoint.Scope.READ)),
+                        (request, caller) -> digest(request)));
+        operate(handlers, "handover", request -> status.handOver().map(Answer::done));
+        operate(
+                handlers,
+                "remove",
+                request -> status.remove(request.getParam("node", "")).map(Answer::done));
+        operate(handlers, "format", request -> status.raiseFormat());
+    }
+
+    private void operate(
+            Routes handlers, String verb, Function<HttpServerRequest, Future<Answer>> action) {
         handlers.add(
                 "POST",
-                "/v1/cluster/handover",
-                new GuardedHandler(gate, Endpoint.Scope.OPERATE, this::handOver));
-        handlers.add(
-                "POST",
-                "/v1/cluster/remove",
-                new GuardedHandler(gate, Endpoint.Scope.OPERATE, this::remove));
-        handlers.add(
-                "POST",
-                "/v1/cluster/format",
-                new GuardedHandler(gate, Endpoint.Scope.OPERATE, this::raiseFormat));
+                "/v1/cluster/" + verb,
+                new GuardedHandler(
+                        new HttpGate(callers),
+                        Optional.of(Permission.of(CLUSTER, Endpoint.Scope.OPERATE)),
+                        (request, caller) -> operate(request, caller, action)));
+    }
+
+    private void operate(
+            HttpServerRequest request,
+            Caller caller,
+            Function<HttpServerRequest, Future<Answer>> action) {
+        HttpServerResponse response = request.response();
+        if (!callers.mayRunCluster(caller.principal())) {
+            Responder.send(response, NOT_OWNER);
+            return;
+        }
+        action.apply(request)
+                .onSuccess(
+                        answer ->
+                                caller.record(
+                                        HttpGate.action(request),
+                                        Problem.statusOf(answer),
+                                        () -> Responder.send(response, Reply.of(answer))))
+                .onFailure(bug -> Responder.fail(response, bug));
     }
 
     private void digest(HttpServerRequest request) {
@@ -59,33 +97,5 @@ record GuardedPages(NodeStatus status, Callers callers) {
             Malformed unknown = new Malformed(FieldType.INVALID_FIELD, "partition", detail);
             Responder.send(request.response(), Problem.of(unknown));
         }
-    }
-
-    private void handOver(HttpServerRequest request) {
-        answer(request, status.handOver());
-    }
-
-    private void remove(HttpServerRequest request) {
-        answer(request, status.remove(request.getParam("node", "")));
-    }
-
-    private void raiseFormat(HttpServerRequest request) {
-        HttpServerResponse response = request.response();
-        status.raiseFormat()
-                .onSuccess(
-                        answer -> {
-                            if (answer instanceof Answer.Accepted raised) {
-                                NodePages.json(response, raised.document());
-                            } else {
-                                Responder.send(response, Problem.of((Unavailable) answer));
-                            }
-                        })
-                .onFailure(bug -> Responder.fail(response, bug));
-    }
-
-    private static void answer(HttpServerRequest request, Future<Document> result) {
-        HttpServerResponse response = request.response();
-        result.onSuccess(document -> NodePages.json(response, document))
-                .onFailure(bug -> Responder.fail(response, bug));
     }
 }

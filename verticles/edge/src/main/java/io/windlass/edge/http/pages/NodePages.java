@@ -4,10 +4,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.http.connection.Connections;
-import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.MediaTypes;
-import io.windlass.edge.http.handler.PathTrie;
 import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.http.handler.Routes;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.request.Problem;
@@ -37,7 +36,7 @@ public final class NodePages {
         this.features = features;
     }
 
-    public void addTo(PathTrie<HttpHandler> handlers, Connections connections) {
+    public void addTo(Routes handlers, Connections connections) {
         status.console().forEach(asset -> add(handlers, asset.path(), page(asset)));
         handlers.add("GET", "/v1/console/live", new LiveHandler(vertx, status, connections));
         add(handlers, "/health/live", response -> json(response, LIVE));
@@ -48,7 +47,7 @@ public final class NodePages {
         handlers.add("GET", "/problems/{code}", new ProblemPages(features));
     }
 
-    private static void add(PathTrie<HttpHandler> handlers, String path, Page page) {
+    private static void add(Routes handlers, String path, Page page) {
         handlers.add("GET", path, (request, values, startNanos) -> page.send(request.response()));
     }
 

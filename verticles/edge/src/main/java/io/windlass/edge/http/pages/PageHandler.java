@@ -5,12 +5,14 @@ import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.BodyLimit;
+import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.HttpMeters;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.http.handler.SharedHttp;
-import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.Service;
@@ -30,7 +32,7 @@ public record PageHandler<S>(
         Feature<S> feature,
         Page<S> page,
         Service service,
-        Gate gate,
+        HttpGate gate,
         HttpMeters.EndpointMeter meter,
         BodyLimit body)
         implements HttpHandler {
@@ -44,7 +46,7 @@ public record PageHandler<S>(
                 feature,
                 page,
                 service,
-                new Gate(shared.callers()),
+                new HttpGate(shared.callers()),
                 shared.meters().of(page.method() + " " + page.path(), service),
                 page.method().hasBody()
                         ? new BodyLimit(Page.BODY_BYTES_MAX, shared.bodies())
@@ -53,13 +55,15 @@ public record PageHandler<S>(
 
     @Override
     public void open(HttpServerRequest request, List<String> path, long startNanos) {
-        Optional<Gate.Entry> entry =
-                page.scope().map(scope -> gate.admit(Responder.authorization(request), scope));
-        int tenant =
-                entry.filter(Gate.Entry.In.class::isInstance)
-                        .map(in -> ((Gate.Entry.In) in).caller())
-                        .map(Caller::tenant)
-                        .orElse(0);
+        Optional<HttpGate.Entry> entry =
+                page.scope()
+                        .map(
+                                scope ->
+                                        gate.admit(
+                                                request,
+                                                Permission.of(feature.access().system(), scope)));
+        Optional<Caller> caller = entry.map(HttpGate.Entry::caller);
+        int tenant = caller.map(Caller::tenant).orElse(0);
         new BodyCollector(
                         request,
                         body,
@@ -68,6 +72,7 @@ public record PageHandler<S>(
                             public void body(byte[] bytes) {
                                 serve(
                                         new PageVisit(request, tenant, path, bytes, service),
+                                        caller,
                                         startNanos);
                             }
 
@@ -76,10 +81,10 @@ public record PageHandler<S>(
                                 meter.answered(Responder.send(request.response(), why), startNanos);
                             }
                         })
-                .begin(entry.flatMap(Gate.Entry::refusal));
+                .begin(entry.flatMap(HttpGate.Entry::refusal));
     }
 
-    private void serve(PageVisit visit, long startNanos) {
+    private void serve(PageVisit visit, Optional<Caller> caller, long startNanos) {
         Responder.attempt(
                 visit.http().response(),
                 () -> {
@@ -89,13 +94,30 @@ public record PageHandler<S>(
                             reading.verb(),
                             visit,
                             reply ->
-                                    Responder.attempt(
-                                            visit.http().response(),
+                                    record(
+                                            visit,
+                                            caller,
+                                            reply,
                                             () ->
-                                                    meter.answered(
-                                                            send(visit, reading, reply),
-                                                            startNanos)));
+                                                    Responder.attempt(
+                                                            visit.http().response(),
+                                                            () ->
+                                                                    meter.answered(
+                                                                            send(
+                                                                                    visit, reading,
+                                                                                    reply),
+                                                                            startNanos))));
                 });
+    }
+
+    private void record(PageVisit visit, Optional<Caller> caller, Reply reply, Runnable then) {
+        if (page.method() != Endpoint.Method.GET
+                && page.scope().equals(Optional.of(Endpoint.Scope.OPERATE))) {
+            caller.orElseThrow()
+                    .record(HttpGate.action(visit.http()), Problem.statusOf(reply.answer()), then);
+        } else {
+            then.run();
+        }
     }
 
     private static int send(PageVisit visit, Page.Reading<?> reading, Reply reply) {

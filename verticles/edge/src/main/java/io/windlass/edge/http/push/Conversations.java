@@ -41,7 +41,7 @@ public final class Conversations {
     public <S> HttpHandler handler(
             Feature<S> feature, Endpoint<S> endpoint, Verb.Converse<S> verb) {
         return new ConversationHandler<>(
-                StreamReader.of(endpoint, service, shared),
+                StreamReader.of(feature, endpoint, service, shared),
                 verb,
                 onDesk -> service.desks().find(feature, onDesk),
                 connections,

@@ -2,6 +2,7 @@ package io.windlass.edge.http.push;
 
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.handler.ForeignPages;
+import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.request.Gate;
@@ -9,7 +10,9 @@ import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.RequestReader;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Service;
 import java.util.List;
@@ -21,7 +24,7 @@ import java.util.Optional;
  * @param gate admits or refuses callers
  * @param reader reads requests to the endpoint
  */
-record StreamReader(Endpoint<?> endpoint, Gate gate, RequestReader reader) {
+record StreamReader(Permission permission, HttpGate gate, RequestReader reader) {
     /** The response while the node or the partition group is starting. */
     static final Problem STARTING =
             Problem.of(
@@ -32,26 +35,32 @@ record StreamReader(Endpoint<?> endpoint, Gate gate, RequestReader reader) {
     private static final byte[] NO_BODY = {};
 
     /** A reader of the requests to an endpoint. */
-    static StreamReader of(Endpoint<?> endpoint, Service service, SharedHttp shared) {
+    static StreamReader of(
+            Feature<?> feature, Endpoint<?> endpoint, Service service, SharedHttp shared) {
         return new StreamReader(
-                endpoint, new Gate(shared.callers()), new RequestReader(endpoint, service));
+                Permission.of(feature.access(), endpoint),
+                new HttpGate(shared.callers()),
+                new RequestReader(endpoint, service));
     }
 
     /** Admits and parses a request; on failure, sends the problem and returns empty. */
     Optional<Request> read(HttpServerRequest request, List<String> path) {
-        Gate.Entry entry = gate.admit(Responder.authorization(request), endpoint.access());
+        HttpGate.Entry entry = gate.admit(request, permission);
         Optional<Problem> refusal = entry.refusal().or(() -> ForeignPages.readRefusal(request));
         if (refusal.isPresent()) {
             Responder.send(request.response(), refusal.get());
             return Optional.empty();
         }
-        int tenant = ((Gate.Entry.In) entry).caller().tenant();
         String query = request.query() == null ? "" : request.query();
-        Read<Request> read = reader.read(tenant, path, query, NO_BODY, Optional.empty());
+        Read<Request> read =
+                reader.read(entry.caller().principal(), path, query, NO_BODY, Optional.empty());
         if (read instanceof Read.Bad<Request> bad) {
             Responder.send(request.response(), Problem.of(bad.why()));
             return Optional.empty();
         }
-        return Optional.of(((Read.Good<Request>) read).value());
+        Request parsed = ((Read.Good<Request>) read).value();
+        Optional<String> forbidden = permission.refusal(parsed);
+        forbidden.ifPresent(why -> Responder.send(request.response(), Gate.forbidden(why)));
+        return forbidden.isPresent() ? Optional.empty() : Optional.of(parsed);
     }
 }

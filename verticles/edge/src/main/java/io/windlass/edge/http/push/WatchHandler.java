@@ -33,6 +33,9 @@ public record WatchHandler<S>(
         implements HttpHandler {
     private static final int QUEUE_BYTES = 64 * 1_024;
 
+    /** The client has nothing to say but a new token. */
+    private static final int RENEWAL_BYTES_MAX = 16 * 1_024;
+
     /** Creates the handler for a watch endpoint. */
     public static <S> WatchHandler<S> of(
             Feature<S> feature,
@@ -41,7 +44,7 @@ public record WatchHandler<S>(
             Service service,
             SharedHttp shared,
             Connections connections) {
-        StreamReader reader = StreamReader.of(endpoint, service, shared);
+        StreamReader reader = StreamReader.of(feature, endpoint, service, shared);
         return new WatchHandler<>(feature, verb, service, reader, connections, new Rendering());
     }
 
@@ -81,7 +84,13 @@ public record WatchHandler<S>(
             return;
         }
         if (request.canUpgradeToWebSocket()) {
-            connections.upgrade(request, QUEUE_BYTES, socket -> begin(socket, watching));
+            connections.upgrade(
+                    request,
+                    QUEUE_BYTES,
+                    socket -> {
+                        begin(socket, watching);
+                        socket.read(RENEWAL_BYTES_MAX, ignored -> {});
+                    });
         } else {
             EventStream events = new EventStream(request);
             if (request.method().equals(HttpMethod.HEAD)) {

@@ -4,10 +4,10 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.http.connection.Connections;
+import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.PathTrie;
 import io.windlass.edge.http.handler.Responder;
-import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.List;
 /** Upgrades requests for {@code /v1/stream} to WebSockets (RFC 6455). */
 public final class StreamHandler implements HttpHandler {
     private final PathTrie<HttpHandler> handlers;
-    private final Gate gate;
+    private final HttpGate gate;
     private final StreamLimits limits;
     private final Connections connections;
 
@@ -26,7 +26,7 @@ public final class StreamHandler implements HttpHandler {
             StreamLimits limits,
             Connections connections) {
         this.handlers = handlers;
-        this.gate = new Gate(callers);
+        this.gate = new HttpGate(callers);
         this.limits = limits;
         this.connections = connections;
     }
@@ -42,12 +42,12 @@ public final class StreamHandler implements HttpHandler {
                     Problem.of(ProblemKind.UPGRADE_REQUIRED, "open a WebSocket here"));
             return;
         }
-        Gate.Entry entry = gate.identify(Responder.authorization(request));
-        if (entry instanceof Gate.Entry.Out out) {
-            Responder.send(request.response(), out.why());
+        HttpGate.Entry entry = gate.identify(request);
+        if (entry.refusal().isPresent()) {
+            Responder.send(request.response(), entry.refusal().get());
             return;
         }
-        StreamService service = new StreamService(handlers, ((Gate.Entry.In) entry).caller());
+        StreamService service = new StreamService(handlers, entry.caller());
         connections.upgrade(
                 request,
                 limits.queueBytes(),

@@ -11,7 +11,6 @@ import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.edge.request.QueryString;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
 import java.util.Map;
@@ -109,7 +108,7 @@ final class StreamService {
         long startNanos = System.nanoTime();
         Optional<Problem> refusal =
                 Gate.refuse(caller, request.path(), request.query())
-                        .or(() -> Gate.refuse(caller, handler.call().endpoint().access()));
+                        .or(() -> Gate.refuse(caller, handler.call().permission()));
         if (refusal.isEmpty()) {
             refusal =
                     handler.call()
@@ -118,22 +117,19 @@ final class StreamService {
                                     handler.call()
                                             .reader()
                                             .read(
-                                                    caller.tenant(),
+                                                    caller.principal(),
                                                     found.values(),
                                                     request.query(),
                                                     request.body()),
                                     reply -> {
-                                        handler.meter().answered(status(reply), startNanos);
+                                        handler.meter()
+                                                .answered(
+                                                        Problem.statusOf(reply.answer()),
+                                                        startNanos);
                                         onReply.accept(reply);
                                     });
         }
         refusal.ifPresent(problem -> handler.meter().answered(problem.status(), startNanos));
         return refusal;
-    }
-
-    private static int status(Reply reply) {
-        return reply.answer() instanceof Answer.Accepted accepted
-                ? accepted.success().status()
-                : Problem.of(reply.answer()).status();
     }
 }

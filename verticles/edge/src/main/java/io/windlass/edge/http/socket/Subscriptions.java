@@ -90,7 +90,7 @@ final class Subscriptions {
         if (!List.of(feature).equals(wanted)) {
             return invalid("features", "features must be [\"" + feature + "\"]");
         }
-        Optional<Problem> refusal = Gate.refuse(caller, handler.call().endpoint().access());
+        Optional<Problem> refusal = Gate.refuse(caller, handler.call().permission());
         if (refusal.isPresent()) {
             return refusal;
         }

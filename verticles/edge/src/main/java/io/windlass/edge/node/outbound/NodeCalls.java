@@ -1,7 +1,6 @@
 package io.windlass.edge.node.outbound;
 
 import io.windlass.edge.access.Caller;
-import io.windlass.edge.access.Quota;
 import io.windlass.edge.http.handler.PathTrie;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.request.EndpointCall;
@@ -14,7 +13,6 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Service;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /** Serves the calls of partitions to endpoints of their own node. Used on event loops. */
@@ -41,8 +39,7 @@ public final class NodeCalls {
         String[] words = call.endpoint().split("[ ?]", 3);
         String query = words.length > 2 ? words[2] : "";
         if (calls.find(words[0], words[1]) instanceof PathTrie.Match.Found<EndpointCall<?>> found) {
-            Caller caller =
-                    new Caller(call.tenant(), Set.of(Endpoint.Scope.values()), Quota.UNLIMITED);
+            Caller caller = Caller.node(call.tenant());
             EndpointCall<?> target = found.target();
             byte[] body =
                     target.endpoint().method().hasBody()
@@ -52,7 +49,7 @@ public final class NodeCalls {
                             caller,
                             target.reader()
                                     .read(
-                                            call.tenant(),
+                                            caller.principal(),
                                             found.values(),
                                             query,
                                             body,

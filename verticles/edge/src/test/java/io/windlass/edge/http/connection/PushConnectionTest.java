@@ -12,9 +12,12 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.base.client.Await;
 import io.windlass.base.client.RawClient;
+import io.windlass.edge.access.Callers;
+import io.windlass.edge.access.Quota;
 import io.windlass.edge.http.HttpSettings;
 import io.windlass.edge.listener.OpenConnections;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -40,7 +43,11 @@ class PushConnectionTest {
     private final Vertx vertx = Vertx.vertx();
     private final HttpSettings settings = HttpSettings.of("127.0.0.1", 0);
     private final Connections connections =
-            new Connections(new OpenConnections(), settings.sizes(), settings.times());
+            new Connections(
+                    new OpenConnections(),
+                    settings.sizes(),
+                    settings.times(),
+                    new Callers(List.of(), () -> Quota.UNLIMITED));
     private final AtomicInteger drains = new AtomicInteger();
     private final AtomicInteger closes = new AtomicInteger();
 

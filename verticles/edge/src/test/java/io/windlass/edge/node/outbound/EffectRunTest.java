@@ -84,7 +84,7 @@ class EffectRunTest {
                         if (request < 0) {
                             throw new IllegalStateException("a planted bug");
                         }
-                        return HttpCall.post("https://shop.example/", "{}");
+                        return HttpCall.post(0, "https://shop.example/", "{}");
                     },
                     result -> new NoteSent(request));
         }

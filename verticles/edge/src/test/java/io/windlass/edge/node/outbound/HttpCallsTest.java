@@ -1,25 +1,40 @@
 package io.windlass.edge.node.outbound;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.windlass.base.client.FreePort;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
+import java.net.InetAddress;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Calls a server of its own on the loopback address. */
 class HttpCallsTest {
+    private static final int TENANT = 2;
+    private static final EgressSettings USUAL =
+            EgressSettings.of(new AddressPolicy(List.of(), false));
+
+    private final List<HttpServerRequest> requests = new CopyOnWriteArrayList<>();
     private final Vertx vertx = Vertx.vertx();
     private final List<String> heard = new CopyOnWriteArrayList<>();
     private String url = "";
@@ -41,6 +56,7 @@ class HttpCallsTest {
     }
 
     private void serve(HttpServerRequest request) {
+        requests.add(request);
         request.body()
                 .onSuccess(
                         body -> {
@@ -51,6 +67,11 @@ class HttpCallsTest {
                                                 .setStatusCode(302)
                                                 .putHeader("Location", url + "/elsewhere")
                                                 .end();
+                                case "/busy" ->
+                                        request.response()
+                                                .setStatusCode(429)
+                                                .putHeader("Retry-After", "3600")
+                                                .end();
                                 case "/long" -> request.response().end("x".repeat(1_000_000));
                                 case "/hangup" -> request.connection().close();
                                 default -> request.response().end("{\"id\":\"a\",\"n\":7}");
@@ -58,19 +79,9 @@ class HttpCallsTest {
                         });
     }
 
-    private CallResult send(String path, HttpCall.Reach reach, boolean isPrivateAllowed)
-            throws Exception {
-        CompletableFuture<CallResult> result = new CompletableFuture<>();
-        new HttpCalls(vertx, isPrivateAllowed)
-                .send(
-                        new HttpCall("POST", url + path, Map.of("X-A", "b"), "body", reach),
-                        result::complete);
-        return result.get(10, TimeUnit.SECONDS);
-    }
-
     @Test
     void theAnswerComesWithItsStatusAndMembers() throws Exception {
-        CallResult result = send("/a", HttpCall.Reach.ANY, false);
+        CallResult result = send("/a");
         assertEquals(200, result.status());
         assertEquals(Optional.of("a"), result.members().text("id"));
         assertEquals(Optional.of(7L), result.members().number("n"));
@@ -78,31 +89,137 @@ class HttpCallsTest {
     }
 
     @Test
-    void anAddressThatAClientHasChosenIsNotOneOfThisComputer() throws Exception {
-        CallResult result = send("/a", HttpCall.Reach.PUBLIC, false);
+    void anotherTenantReachesThisComputerOnlyIfItsNetworkIsListed() throws Exception {
+        CallResult result = send(url + "/a", TENANT, USUAL);
         assertEquals(CallResult.NONE, result.status());
         assertTrue(result.trouble().contains("not a public IP address"), result.trouble());
         assertEquals(List.of(), heard);
-        assertEquals(200, send("/a", HttpCall.Reach.PUBLIC, true).status());
+        assertEquals(
+                200,
+                send(
+                                url + "/a",
+                                TENANT,
+                                EgressSettings.of(
+                                        new AddressPolicy(
+                                                List.of(Network.read("127.0.0.0/8").orElseThrow()),
+                                                false)))
+                        .status());
     }
 
     @Test
     void redirectsAreNotFollowed() throws Exception {
-        assertEquals(302, send("/moved", HttpCall.Reach.ANY, false).status());
+        assertEquals(302, send("/moved").status());
         assertEquals(List.of("POST /moved body"), heard);
     }
 
     @Test
     void ofALongAnswerOnlyTheStatusCounts() throws Exception {
-        CallResult result = send("/long", HttpCall.Reach.ANY, false);
+        CallResult result = send("/long");
         assertEquals(200, result.status());
         assertEquals(Map.of(), result.members().values());
     }
 
     @Test
     void aLostConnectionIsNoAnswer() throws Exception {
-        CallResult result = send("/hangup", HttpCall.Reach.ANY, false);
+        CallResult result = send("/hangup");
         assertEquals(CallResult.NONE, result.status());
         assertTrue(!result.trouble().isEmpty());
+    }
+
+    @Test
+    void aRequestNamesItsSenderAndLogsInWithTheUserOfItsUrl() throws Exception {
+        send(url.replace("://", "://ann:p%40ss@") + "/a?b=c", 0, USUAL);
+
+        assertEquals("Windlass", requests.get(0).getHeader("User-Agent"));
+        assertEquals("Basic YW5uOnBAc3M=", requests.get(0).getHeader("Authorization"));
+        assertEquals(url, "http://" + requests.get(0).getHeader("Host"));
+        assertEquals("/a?b=c", requests.get(0).uri());
+    }
+
+    @Test
+    void noFailureTellsThePassword() throws Exception {
+        for (String rest : List.of("127.0.0.1:" + FreePort.next(), "127.0.0.1:99999", "no host")) {
+            CallResult result = send("http://ann:made-up@" + rest + "/a", 0, USUAL);
+
+            assertEquals(CallResult.NONE, result.status());
+            assertFalse(result.trouble().contains("made-up"), result.trouble());
+        }
+    }
+
+    @Test
+    void aPauseThatTheServerAsksForComesWithTheResult() throws Exception {
+        assertEquals(3_600, send("/busy").retryAfterSeconds());
+        Instant now = Instant.parse("2027-01-01T09:00:00Z");
+        assertEquals(120, RetryAfter.seconds("Fri, 01 Jan 2027 09:02:00 GMT", now));
+        assertEquals(0, RetryAfter.seconds("Fri, 01 Jan 2027 08:00:00 GMT", now));
+        assertEquals(86_400, RetryAfter.seconds("999999999", now));
+        assertEquals(0, RetryAfter.seconds("soon", now));
+    }
+
+    @Test
+    void theNextAddressOfANameIsTriedWhenOneRefuses() throws Exception {
+        Egress egress = new Egress(vertx, USUAL, new HttpClientOptions(), new PoolOptions());
+        RequestOptions options =
+                new RequestOptions()
+                        .setHost("my_shop")
+                        .setPort(HttpUrl.read(url).orElseThrow().port());
+        List<InetAddress> addresses =
+                Stream.of("127.0.0.77", "127.0.0.1")
+                        .map(text -> Network.read(text).orElseThrow().start())
+                        .toList();
+
+        int status =
+                await(
+                        egress.connect(options, addresses)
+                                .compose(HttpClientRequest::send)
+                                .map(HttpClientResponse::statusCode));
+
+        assertEquals(200, status);
+        assertEquals("my_shop", requests.get(0).authority().host());
+    }
+
+    @Test
+    void aProxyGetsTheRequestWithItsLoginUnlessTheHostIsDirect() throws Exception {
+        Optional<HttpUrl> proxy = HttpUrl.read(url.replace("://", "://bob:word@"));
+        String closed = "http://127.0.0.1:" + FreePort.next() + "/a";
+        EgressSettings all =
+                new EgressSettings(USUAL.policy(), proxy, List.of(), Optional.empty(), "Windlass");
+
+        assertEquals(200, send(closed, 0, all).status());
+        assertEquals(closed, requests.get(0).uri());
+        assertEquals("Basic Ym9iOndvcmQ=", requests.get(0).getHeader("Proxy-Authorization"));
+        assertTrue(send(closed, TENANT, all).trouble().contains("not a public IP address"));
+        EgressSettings direct =
+                new EgressSettings(
+                        USUAL.policy(), proxy, List.of("127.0.0.1"), Optional.empty(), "Windlass");
+        assertEquals(CallResult.NONE, send(closed, 0, direct).status());
+        assertEquals(1, requests.size());
+    }
+
+    @Test
+    void aProxyGetsTheCheckedAddressOfAnotherTenantInPlaceOfItsName() throws Exception {
+        AddressPolicy policy =
+                new AddressPolicy(List.of(Network.read("127.0.0.1").orElseThrow()), false);
+
+        send(
+                "http://localhost:9/a",
+                TENANT,
+                new EgressSettings(
+                        policy, HttpUrl.read(url), List.of(), Optional.empty(), "Windlass"));
+
+        assertEquals("http://127.0.0.1:9/a", requests.get(0).uri());
+    }
+
+    private CallResult send(String path) throws Exception {
+        return send(url + path, 0, USUAL);
+    }
+
+    private CallResult send(String to, int tenant, EgressSettings settings) throws Exception {
+        CompletableFuture<CallResult> result = new CompletableFuture<>();
+        new HttpCalls(vertx, settings)
+                .send(
+                        new HttpCall("POST", to, Map.of("X-A", "b"), "body", tenant),
+                        result::complete);
+        return result.get(10, TimeUnit.SECONDS);
     }
 }

@@ -33,7 +33,7 @@ public record RiskCalls(RiskReview review) {
                         review.url(),
                         Map.of("Content-Type", "application/json"),
                         body,
-                        HttpCall.Reach.PUBLIC),
+                        review.id().tenant()),
                 this::note);
     }
 

@@ -141,6 +141,6 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
                         SIGNATURE,
                         "t=" + time + ",v1=" + signature),
                 body,
-                HttpCall.Reach.ANY);
+                HttpCall.OF_SETTINGS);
     }
 }

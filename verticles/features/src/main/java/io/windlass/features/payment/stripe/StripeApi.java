@@ -42,7 +42,7 @@ public record StripeApi(PaymentSettings.Stripe settings) {
         Map<String, String> all = new LinkedHashMap<>(headers);
         all.put("Authorization", "Bearer " + settings.key());
         all.put("Content-Type", "application/x-www-form-urlencoded");
-        return new HttpCall(method, settings.url() + path, all, body, HttpCall.Reach.ANY);
+        return new HttpCall(method, settings.url() + path, all, body, HttpCall.OF_SETTINGS);
     }
 
     /** Percent-encoding (RFC 3986), which is also valid in a header. */

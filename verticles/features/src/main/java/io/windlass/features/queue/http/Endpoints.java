@@ -1,6 +1,7 @@
 package io.windlass.features.queue.http;
 
 import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
@@ -38,12 +39,11 @@ final class Endpoints {
             Class<R> type,
             Result result,
             BiFunction<R, Request, Plan<Topics>> plan) {
-        RecordRequest<R> form = RecordRequest.of(type, head.method(), head.path());
-        return of(
-                head,
-                form,
-                new Verb.Run<>(
-                        result, request -> Read.good(plan.apply(form.read(request), request))));
+        return head.runs(
+                type,
+                result,
+                Answer.Success.DONE,
+                (form, request) -> Read.good(plan.apply(form, request)));
     }
 
     private static Endpoint<Topics> of(

@@ -12,6 +12,7 @@ import io.windlass.features.queue.state.Receipt;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.NameHolder;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.spi.queue.Unpacker;
@@ -83,7 +84,13 @@ public final class GroupEndpoints {
                             value = "A number, earliest or latest.",
                             example = "17",
                             type = OffsetType.class)
-                    String offset) {
+                    String offset)
+            implements NameHolder {
+        @Override
+        public List<String> names() {
+            return List.of(topic);
+        }
+
         SetOffsets.Offset parsed() {
             return new SetOffsets.Offset(topic, partition, OffsetType.number(offset), "");
         }

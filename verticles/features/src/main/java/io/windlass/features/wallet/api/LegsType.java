@@ -4,6 +4,7 @@ import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.endpoint.NameHolder;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -20,7 +21,15 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
     private static final String OP = "op";
 
     /** A requested leg whose fields have been validated individually. */
-    record Wanted(HoldLeg.Op op, Map<String, Object> values) {
+    record Wanted(HoldLeg.Op op, Map<String, Object> values) implements NameHolder {
+        @Override
+        public List<String> names() {
+            return Stream.of(WalletFields.FROM, WalletFields.TO)
+                    .map(this::text)
+                    .filter(name -> !name.isEmpty())
+                    .toList();
+        }
+
         /** The value of a text field; empty if the leg has none. */
         String text(Field<String> field) {
             return (String) values.getOrDefault(field.name(), "");

@@ -1,0 +1,102 @@
+package io.windlass.edge.access;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.windlass.base.wire.Urls;
+import io.windlass.kernel.endpoint.Principal;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Verifies the JWTs of an identity provider (RFC 7519) with its public keys. Any thread. */
+public final class IdentityProvider {
+    private static final Logger LOG = LoggerFactory.getLogger(IdentityProvider.class);
+    private static final long REFRESH_MILLIS = TimeUnit.MINUTES.toMillis(5);
+
+    /** The least pause between two loads that a refused token causes; it may have a new key. */
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /**
+     * A signature takes up to a millisecond of an event loop, so verified tokens are remembered.
+     */
+    private static final int VERIFIED_MAX = 20_000;
+
+    private final Vertx vertx;
+    private final JwtSettings settings;
+    private final Supplier<Future<Buffer>> source;
+    private final AtomicLong loadedAtNanos = new AtomicLong(System.nanoTime());
+    private volatile Optional<Keys> keys = Optional.empty();
+
+    private record Keys(String text, JwtVerifier verifier, Map<KeyHash, Principal> verified) {}
+
+    /** Creates a provider that knows no key until {@link #start}; {@code source} reads its keys. */
+    public IdentityProvider(Vertx vertx, JwtSettings settings, Supplier<Future<Buffer>> source) {
+        this.vertx = vertx;
+        this.settings = settings;
+        this.source = source;
+    }
+
+    /** Loads the keys, now and periodically. */
+    public Future<?> start() {
+        vertx.setPeriodic(REFRESH_MILLIS, timer -> load());
+        return load();
+    }
+
+    /** Loads the keys; after a failure the known ones stay. */
+    public Future<?> load() {
+        loadedAtNanos.set(System.nanoTime());
+        return source.get()
+                .compose(bytes -> vertx.executeBlocking(() -> take(bytes.toString()), false))
+                .onFailure(
+                        trouble ->
+                                LOG.warn(
+                                        "cannot load jwt.keys from {}: {}",
+                                        Urls.masked(settings.keys()),
+                                        trouble.getMessage()));
+    }
+
+    private boolean take(String saved) throws IOException {
+        String text = saved.replace("\uFEFF", "").strip();
+        if (keys.filter(known -> known.text.equals(text)).isPresent()) {
+            return false;
+        }
+        keys =
+                Optional.of(
+                        new Keys(
+                                text,
+                                JwtVerifier.of(vertx, settings, text),
+                                new ConcurrentHashMap<>()));
+        return true;
+    }
+
+    /**
+     * The end user of a JWT whose signature, issuer and audience are right. It may have expired.
+     */
+    Optional<Principal> verify(String token) {
+        Optional<Principal> user = keys.flatMap(known -> verify(known, token));
+        long loadedAt = loadedAtNanos.get();
+        long now = System.nanoTime();
+        if (user.isEmpty()
+                && now - loadedAt > RETRY_NANOS
+                && loadedAtNanos.compareAndSet(loadedAt, now)) {
+            load();
+        }
+        return user;
+    }
+
+    private Optional<Principal> verify(Keys known, String token) {
+        if (known.verified.size() > VERIFIED_MAX) {
+            known.verified.clear();
+        }
+        return Optional.ofNullable(
+                known.verified.computeIfAbsent(
+                        KeyHash.of(token), any -> known.verifier.user(token).orElse(null)));
+    }
+}

@@ -1,0 +1,62 @@
+package io.windlass.edge.access;
+
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Hands new tokens to the streams that were opened with older ones. A stream of server-sent events
+ * cannot send a message, so its client names both tokens in a request of its own. Any thread.
+ */
+public final class Renewals {
+    /** Every stream looks for its renewal several times within this. */
+    private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final int COUNT_MAX = 100_000;
+
+    private final Map<String, Renewal> byOldToken = new LinkedHashMap<>();
+    private volatile boolean isEmpty = true;
+
+    private record Renewal(Caller next, long sinceNanos) {}
+
+    Renewals() {}
+
+    /**
+     * Offers {@code next} to the streams of {@code previous}; false unless both have the same
+     * rights.
+     */
+    public synchronized boolean offer(Caller previous, Caller next) {
+        if (!previous.isAlike(next)) {
+            return false;
+        }
+        forgetOld();
+        byOldToken.remove(previous.token());
+        byOldToken.put(previous.token(), new Renewal(next, System.nanoTime()));
+        isEmpty = false;
+        return true;
+    }
+
+    /** Renews {@code caller} if its token has been replaced. */
+    public void apply(Caller caller) {
+        if (!isEmpty) {
+            find(caller.token()).ifPresent(caller::renew);
+        }
+    }
+
+    private synchronized Optional<Caller> find(String token) {
+        forgetOld();
+        return Optional.ofNullable(byOldToken.get(token)).map(Renewal::next);
+    }
+
+    private void forgetOld() {
+        long now = System.nanoTime();
+        Iterator<Renewal> oldest = byOldToken.values().iterator();
+        while (oldest.hasNext()
+                && (now - oldest.next().sinceNanos > KEPT_NANOS || byOldToken.size() > COUNT_MAX)) {
+            oldest.remove();
+        }
+        isEmpty = byOldToken.isEmpty();
+    }
+}

@@ -1,0 +1,55 @@
+package io.windlass.edge.kafkawire;
+
+import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.endpoint.Principal;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Checks the requests of the Kafka port against the grants of their key. */
+final class WireAccess {
+    /** The system in grants. */
+    static final String QUEUE = "queue";
+
+    /** Requests that any key of the queue needs; their answers leave out what it may not see. */
+    private static final Set<ApiKeys> OF_EVERY_CLIENT =
+            Set.of(ApiKeys.METADATA, ApiKeys.DESCRIBE_CLUSTER);
+
+    /** Requests that name nothing, or whose handlers check each name. */
+    private static final Set<ApiKeys> WITH_ANY_PREFIX =
+            Set.of(ApiKeys.PRODUCE, ApiKeys.INIT_PRODUCER_ID, ApiKeys.LIST_GROUPS);
+
+    private WireAccess() {}
+
+    /** The error for a request that needs {@code scope}; {@link Errors#NONE} if it is allowed. */
+    static Errors refusal(WireCall call, Scope scope) {
+        Principal caller = call.principal();
+        if (OF_EVERY_CLIENT.contains(call.key())) {
+            return Stream.of(Scope.READ, Scope.WRITE, Scope.OPERATE)
+                            .anyMatch(any -> caller.maySome(QUEUE, any))
+                    ? Errors.NONE
+                    : Errors.CLUSTER_AUTHORIZATION_FAILED;
+        }
+        if (!caller.maySome(QUEUE, scope)) {
+            return Errors.CLUSTER_AUTHORIZATION_FAILED;
+        }
+        if (caller.may(QUEUE, scope, "") || WITH_ANY_PREFIX.contains(call.key())) {
+            return Errors.NONE;
+        }
+        List<String> groups = RequestNames.groups(call).toList();
+        List<String> topics = RequestNames.topics(call).toList();
+        if (!groups.isEmpty() && !caller.may(QUEUE, scope, groups)) {
+            return Errors.GROUP_AUTHORIZATION_FAILED;
+        }
+        boolean isAllowed = topics.isEmpty() ? !groups.isEmpty() : caller.may(QUEUE, scope, topics);
+        return isAllowed ? Errors.NONE : Errors.TOPIC_AUTHORIZATION_FAILED;
+    }
+
+    /** Whether {@code caller} may learn that a topic exists. */
+    static boolean maySee(Principal caller, String topic) {
+        return Stream.of(Scope.READ, Scope.WRITE, Scope.OPERATE)
+                .anyMatch(scope -> caller.may(QUEUE, scope, topic));
+    }
+}

@@ -1,0 +1,137 @@
+package io.windlass.edge.node.outbound;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.ProxyOptions;
+import io.vertx.core.net.SocketAddress;
+import io.windlass.kernel.endpoint.Principal;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The one way out for HTTP: webhooks, receivers, providers, scrapes and forwarding. It resolves the
+ * host itself and connects to an address that it has checked, which prevents DNS rebinding. Any
+ * thread.
+ */
+public final class Egress {
+    /** Look-ups block, so slow name servers get threads that nothing else needs. */
+    private static final int RESOLVERS = 16;
+
+    private final EgressSettings settings;
+    private final HttpClient client;
+    private final WorkerExecutor resolvers;
+
+    /** Creates a client with a connection pool of its own. */
+    public Egress(
+            Vertx vertx, EgressSettings settings, HttpClientOptions options, PoolOptions pool) {
+        this.settings = settings;
+        settings.trust().ifPresent(options::setTrustOptions);
+        this.client = vertx.createHttpClient(options, pool);
+        this.resolvers = vertx.createSharedWorkerExecutor("name-lookups", RESOLVERS);
+    }
+
+    /**
+     * Connects to the first address of the URL's host that {@code tenant} may reach and that
+     * answers, and prepares a request. No message of a failure has the password.
+     *
+     * @param timeoutMillis for a connection, and for silence on it
+     */
+    public Future<HttpClientRequest> request(
+            int tenant, HttpMethod method, String text, long timeoutMillis) {
+        Optional<HttpUrl> read = HttpUrl.read(text);
+        if (read.isEmpty()) {
+            return Future.failedFuture("the URL is not valid");
+        }
+        HttpUrl url = read.get();
+        RequestOptions options =
+                new RequestOptions()
+                        .setMethod(method)
+                        .setSsl(url.isSecure())
+                        .setHost(url.host())
+                        .setPort(url.port())
+                        .setURI(url.target())
+                        .setFollowRedirects(false)
+                        .setConnectTimeout(timeoutMillis)
+                        .setIdleTimeout(timeoutMillis)
+                        .putHeader(HttpHeaders.USER_AGENT, settings.agent())
+                        .putHeader(HttpHeaders.HOST, url.authority());
+        url.login()
+                .ifPresent(
+                        login ->
+                                options.putHeader(
+                                        HttpHeaders.AUTHORIZATION,
+                                        "Basic "
+                                                + Base64.getEncoder()
+                                                        .encodeToString(
+                                                                login.getBytes(
+                                                                        StandardCharsets.UTF_8))));
+        Optional<ProxyOptions> proxy = settings.proxyFor(url.host());
+        proxy.ifPresent(options::setProxyOptions);
+        if (proxy.isPresent() && tenant == Principal.OWNER) {
+            // The proxy may be the only host that can resolve the name.
+            return addresses(url.host())
+                    .otherwise(List.of())
+                    .compose(
+                            all ->
+                                    all.isEmpty()
+                                            ? Future.succeededFuture(all)
+                                            : allowed(tenant, url, all))
+                    .compose(any -> client.request(options));
+        }
+        return addresses(url.host())
+                .compose(all -> allowed(tenant, url, all))
+                .compose(all -> connect(options, all));
+    }
+
+    private Future<List<InetAddress>> addresses(String host) {
+        if (!Network.NUMERIC.matcher(host).matches()) {
+            return resolvers.executeBlocking(() -> List.of(InetAddress.getAllByName(host)), false);
+        }
+        return Network.read(host)
+                .map(one -> Future.succeededFuture(List.of(one.start())))
+                .orElseGet(() -> Future.failedFuture(host + " is not an IP address"));
+    }
+
+    private Future<List<InetAddress>> allowed(int tenant, HttpUrl url, List<InetAddress> all) {
+        AddressPolicy policy = settings.policy();
+        List<InetAddress> allowed =
+                all.stream().filter(one -> policy.refusal(tenant, one).isEmpty()).toList();
+        return allowed.isEmpty()
+                ? Future.failedFuture(
+                        url.host() + " " + policy.refusal(tenant, all.get(0)).orElseThrow())
+                : Future.succeededFuture(allowed);
+    }
+
+    /** Tries {@code addresses} in turn; nothing has been sent when one of them fails. */
+    Future<HttpClientRequest> connect(RequestOptions options, List<InetAddress> addresses) {
+        String address = addresses.get(0).getHostAddress();
+        RequestOptions pinned =
+                new RequestOptions(options)
+                        .setServer(SocketAddress.inetSocketAddress(options.getPort(), address));
+        if (options.getProxyOptions() != null && !options.isSsl()) {
+            // Without a tunnel the proxy connects to the host of the request line.
+            pinned.setHost(address.contains(":") ? "[" + address + "]" : address);
+        }
+        Future<HttpClientRequest> request = client.request(pinned);
+        return addresses.size() == 1
+                ? request
+                : request.recover(
+                        trouble -> connect(options, addresses.subList(1, addresses.size())));
+    }
+
+    /** Closes the connections. */
+    public Future<Void> close() {
+        return client.close();
+    }
+}

@@ -1,0 +1,31 @@
+package io.windlass.edge.node.outbound;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientResponse;
+
+/** Reads the bodies of responses, up to a limit. */
+public final class ResponseBody {
+    private ResponseBody() {}
+
+    /** Reads the body of a response with the status 200, or fails beyond {@code bytesMax}. */
+    public static Future<Buffer> read(HttpClientResponse response, int bytesMax) {
+        if (response.statusCode() != 200) {
+            return Future.failedFuture("server returned HTTP status " + response.statusCode());
+        }
+        Promise<Buffer> whole = Promise.promise();
+        Buffer body = Buffer.buffer();
+        response.exceptionHandler(whole::tryFail);
+        response.handler(
+                piece -> {
+                    body.appendBuffer(piece);
+                    if (body.length() > bytesMax) {
+                        whole.tryFail("the page has more than " + bytesMax + " bytes");
+                        response.request().connection().close();
+                    }
+                });
+        response.endHandler(end -> whole.tryComplete(body));
+        return whole.future();
+    }
+}

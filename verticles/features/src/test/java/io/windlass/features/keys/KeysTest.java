@@ -1,0 +1,111 @@
+package io.windlass.features.keys;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.endpoint.Grant;
+import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.feature.contract.CalledFeature;
+import io.windlass.kernel.feature.contract.GoldenEvents;
+import io.windlass.kernel.field.Read;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class KeysTest {
+    private int drawn;
+    private final KeysFeature feature =
+            new KeysFeature(
+                    () -> {
+                        drawn++;
+                        return new KeysFeature.Drawn(
+                                "%016x".formatted(drawn),
+                                "secret-" + drawn,
+                                "%064x".formatted(drawn));
+                    });
+    private final CalledFeature<Keys> called = new CalledFeature<>(feature);
+
+    @Test
+    void eventsAreReadAsTheyWereEverWritten() throws IOException {
+        GoldenEvents.check(feature, Path.of("src/test/resources/golden/keys/events.txt"));
+    }
+
+    @Test
+    void theSecretIsInTheFirstAnswerAndNowhereElse() {
+        assertTrue(create().contains("\"key\":\"secret-1\""));
+
+        assertFalse(called.call("GET /v1/keys").contains("secret"));
+        assertFalse(
+                called.live().log().stream()
+                        .anyMatch(entry -> new String(entry.bytes(), UTF_8).contains("secret")));
+    }
+
+    @Test
+    void aKeyPassesOnOnlyItsOwnRightsTenantAndLifetime() {
+        Principal maker =
+                new Principal(
+                        Principal.Kind.KEY,
+                        2,
+                        "m",
+                        List.of(
+                                new Grant("keys", Scope.WRITE, ""),
+                                new Grant("queue", Scope.WRITE, "logs-")),
+                        Optional.empty(),
+                        5_000);
+        Optional<Long> inTime = Optional.of(5_000_000_000L);
+
+        assertEquals("", refused(maker, "queue:write:logs-eu", inTime, Optional.empty()));
+        assertEquals("grants/0", refused(maker, "queue:write", inTime, Optional.empty()));
+        assertEquals("grants/0", refused(maker, "operate", inTime, Optional.empty()));
+        assertEquals("tenant", refused(maker, "queue:write:logs-", inTime, Optional.of(0L)));
+        assertEquals(
+                "expires_at",
+                refused(maker, "queue:write:logs-", Optional.empty(), Optional.of(2L)));
+    }
+
+    private static String refused(
+            Principal maker, String grant, Optional<Long> end, Optional<Long> tenant) {
+        Read<StoredKey> row =
+                new NewKey("k", List.of(grant), end, tenant)
+                        .row(maker, new KeysFeature.Drawn("i", "t", "h"));
+        return row instanceof Read.Bad<StoredKey> bad ? bad.why().field() : "";
+    }
+
+    @Test
+    void anExpiryMovesForwardAndNeverBack() {
+        create();
+        String id = "%016x".formatted(1);
+        String expire = "POST /v1/keys/{key_id}/expire";
+
+        assertTrue(
+                called.call(expire, "key_id", id, "expires_at", "2100-01-01T00:00:00Z")
+                        .contains("2100-01-01"));
+        assertTrue(
+                called.call(expire, "key_id", id, "expires_at", "2101-01-01T00:00:00Z")
+                        .contains("expiry-extended"));
+        assertFalse(called.call(expire, "key_id", id).contains("2100-01-01"));
+    }
+
+    @Test
+    void aTenantHasAThousandKeysAndADeletionMakesRoom() {
+        for (int i = 0; i < Keys.COUNT_MAX; i++) {
+            create();
+        }
+
+        assertTrue(create().contains("too-many-keys"));
+        called.call("DELETE /v1/keys/{key_id}", "key_id", "%016x".formatted(7));
+        assertTrue(create().contains("\"key\""));
+        assertTrue(
+                called.call("GET /v1/keys", "cursor", "%016x".formatted(6), "limit", "1")
+                        .endsWith("\"next_cursor\":\"%016x\"}".formatted(8)));
+    }
+
+    private String create() {
+        return called.call("POST /v1/keys", "name", "grafana", "grants", List.of("metrics:read"));
+    }
+}

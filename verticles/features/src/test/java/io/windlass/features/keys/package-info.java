@@ -1,0 +1,2 @@
+/** Tests of API keys and the audit trail. */
+package io.windlass.features.keys;

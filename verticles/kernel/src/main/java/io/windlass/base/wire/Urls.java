@@ -1,0 +1,28 @@
+package io.windlass.base.wire;
+
+import java.util.regex.Pattern;
+
+/** Keeps the passwords of URLs out of answers and logs. */
+public final class Urls {
+    /** The text that stands for a password, as in Go and Prometheus. */
+    public static final String MASK = "xxxxx";
+
+    private static final Pattern PASSWORD = Pattern.compile("(://[^/?#\\s:\"]*:)[^/?#\\s\"]*@");
+
+    private Urls() {}
+
+    /** Returns {@code text} with the password of each URL in it replaced by {@link #MASK}. */
+    public static String masked(String text) {
+        return PASSWORD.matcher(text).replaceAll("$1" + MASK + "@");
+    }
+
+    /** Whether {@code text} has a URL from an answer, whose password would be lost if stored. */
+    public static boolean hasMask(String text) {
+        return text.contains(":" + MASK + "@");
+    }
+
+    /** The message for a URL that {@link #hasMask}. */
+    public static String maskRefusal(String field) {
+        return field + " has " + MASK + " in place of its password: send the real one";
+    }
+}

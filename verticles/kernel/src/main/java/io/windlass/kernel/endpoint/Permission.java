@@ -1,0 +1,168 @@
+package io.windlass.kernel.endpoint;
+
+import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.field.Field;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The right that a route needs. Every port asks it before it serves a request. Immutable.
+ *
+ * @param number the number of the endpoint; 0 for a route that is none
+ * @param fields the fields of its requests
+ */
+public record Permission(AccessRules rules, Access access, int number, List<Field<?>> fields) {
+    /** The permission of a route that has no names and is closed to end users. */
+    public static Permission of(String system, Scope scope) {
+        return new Permission(AccessRules.of(system), scope, 0, List.of());
+    }
+
+    /** The permission of an endpoint. */
+    public static Permission of(AccessRules rules, Endpoint<?> endpoint) {
+        return new Permission(rules, endpoint.access(), endpoint.number(), endpoint.fields());
+    }
+
+    /** The reason why no request of {@code caller} is allowed; known before the body is read. */
+    public Optional<String> refusal(Principal caller) {
+        if (caller.user().isPresent() && !rules.users().containsKey(number)) {
+            return Optional.of("the token of an end user is not valid for this route");
+        }
+        for (Scope scope : access.scopes()) {
+            if (number == 0
+                    ? caller.may(rules.system(), scope, "")
+                    : caller.maySome(rules.system(), scope)) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(lacks(caller, rules.system(), access.scopes().get(0), List.of()));
+    }
+
+    /** The reason why {@code request} is not allowed to its sender. */
+    public Optional<String> refusal(Request request) {
+        Principal caller = request.principal();
+        Scope needed = access.of(request);
+        if (caller.user().isPresent() && !isOwn(caller.user().get(), request)) {
+            return Optional.of("the token is for the user " + caller.user().get() + " only");
+        }
+        for (Map.Entry<String, String> other : rules.others().entrySet()) {
+            if (!caller.may(other.getValue(), needed, "")) {
+                List<String> names = names(request, Set.of(other.getKey()));
+                if (!names.isEmpty() && !caller.may(other.getValue(), needed, names)) {
+                    return Optional.of(lacks(caller, other.getValue(), needed, names));
+                }
+            }
+        }
+        return may(needed, request)
+                ? Optional.empty()
+                : Optional.of(lacks(caller, rules.system(), needed, names(request)));
+    }
+
+    /** Whether {@code caller} may send every request, so that none has to be checked. */
+    public boolean allowsAll(Principal caller) {
+        return caller.user().isEmpty()
+                && access.scopes().stream()
+                        .allMatch(
+                                scope ->
+                                        caller.may(rules.system(), scope, "")
+                                                && rules.others().values().stream()
+                                                        .allMatch(
+                                                                other ->
+                                                                        caller.may(
+                                                                                other, scope, "")));
+    }
+
+    /** Whether the sender of {@code request} may read everything that it names. */
+    public boolean mayRead(Request request) {
+        Principal caller = request.principal();
+        return may(Scope.READ, request)
+                && (caller.may(rules.system(), Scope.READ, "")
+                        || names(request, rules.others().keySet()).stream()
+                                .allMatch(name -> caller.may(rules.system(), Scope.READ, name)));
+    }
+
+    /** Whether a change by {@code request} belongs into the audit trail. */
+    public boolean isAudited(Request request) {
+        return access.of(request) == Scope.OPERATE || has(AccessRules.Rule.AUDITED);
+    }
+
+    /** The grant that is usually needed, such as {@code wallet:write}. */
+    public String grant() {
+        return new Grant(rules.system(), access.scopes().get(0), "").text();
+    }
+
+    private boolean may(Scope action, Request request) {
+        Principal caller = request.principal();
+        if (caller.may(rules.system(), action, "")) {
+            return true;
+        }
+        return has(AccessRules.Rule.NAMELESS)
+                ? caller.maySome(rules.system(), action)
+                : caller.may(rules.system(), action, names(request));
+    }
+
+    private boolean has(AccessRules.Rule rule) {
+        return rules.endpoints().get(number) == rule;
+    }
+
+    private boolean isOwn(String user, Request request) {
+        String field = rules.users().get(number);
+        if (field == null || field.equals(AccessRules.ANY_USER)) {
+            return field != null;
+        }
+        List<String> names = names(request, Set.of(field));
+        return !names.isEmpty() && names.stream().allMatch(user::equals);
+    }
+
+    private List<String> names(Request request) {
+        return has(AccessRules.Rule.UNPREFIXED) ? List.of() : names(request, rules.names());
+    }
+
+    private List<String> names(Request request, Set<String> wanted) {
+        List<String> names = new ArrayList<>();
+        for (Field<?> field : fields) {
+            if (wanted.contains(field.name())) {
+                request.find(field).ifPresent(value -> add(value, names));
+            }
+        }
+        return names;
+    }
+
+    /** A value of another type counts as the empty name, which no prefix and no user matches. */
+    private static void add(Object value, List<String> names) {
+        if (value instanceof Optional<?> optional) {
+            optional.ifPresent(present -> add(present, names));
+        } else if (value instanceof Collection<?> values) {
+            values.forEach(one -> add(one, names));
+        } else if (value instanceof NameHolder named) {
+            names.addAll(named.names());
+        } else {
+            names.add(value instanceof String name ? name : "");
+        }
+    }
+
+    /** Explains which grant {@code caller} lacks for {@code action} on {@code names}. */
+    public static String lacks(Principal caller, String system, Scope action, List<String> names) {
+        String holder = caller.kind() == Principal.Kind.TOKEN ? "the token" : "the key";
+        String grant = new Grant(system, action, "").text();
+        if (caller.maySome(system, action)) {
+            Optional<String> name =
+                    names.stream().filter(one -> !caller.may(system, action, one)).findFirst();
+            return holder
+                    + " has "
+                    + grant
+                    + " with a prefix only, and "
+                    + name.filter(one -> !one.isEmpty())
+                            .map(one -> one + " does not begin with it")
+                            .orElse("this request can reach other names");
+        }
+        String scope = (system.equals(Grant.KEYS) ? Scope.OPERATE : action).word();
+        return holder
+                + " does not have the scope "
+                + scope
+                + (Grant.SYSTEMS.contains(system) ? " or the grant " + grant : "");
+    }
+}
