@@ -37,14 +37,22 @@ public record TransferResult(
     /** Flag: {@code toBalance} is known and the caller may read it. */
     public static final int TO_KNOWN = ResultLayout.TO_KNOWN;
 
-    /** Whether the transfer was accepted; it may still be {@link #PENDING}. */
+    /** Whether the money has moved. */
     public boolean succeeded() {
-        return code == 0;
+        return code == 0 && !isPending();
+    }
+
+    /** Whether the outcome is still open. Only a frame sent without retries has such results. */
+    public boolean isPending() {
+        return code == 0 && (flags & PENDING) != 0;
     }
 
     /** The name of the code, for example {@code insufficient-funds}; empty after a success. */
     public String reason() {
-        return succeeded() ? "" : ResultCodes.name(code);
+        if (code == 0) {
+            return isPending() ? "pending" : "";
+        }
+        return ResultCodes.name(code);
     }
 
     /** The result at an offset. */

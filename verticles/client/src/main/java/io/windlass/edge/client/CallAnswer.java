@@ -2,6 +2,7 @@ package io.windlass.edge.client;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.windlass.edge.binary.CallReply;
 
 /**
  * The answer of an endpoint.
@@ -14,6 +15,18 @@ import io.vertx.core.json.JsonObject;
  */
 public record CallAnswer(
         int status, boolean isReplayed, long retryAfterSeconds, String position, Buffer body) {
+
+    /** Copies a reply, whose bytes are valid only while it is handled. */
+    static CallAnswer of(CallReply reply) {
+        byte[] bytes = new byte[reply.body().readableBytes()];
+        reply.body().getBytes(reply.body().readerIndex(), bytes);
+        return new CallAnswer(
+                reply.status(),
+                (reply.flags() & CallReply.REPLAYED) != 0,
+                reply.retryAfterSeconds(),
+                reply.position(),
+                Buffer.buffer(bytes));
+    }
 
     /** The body as an object. */
     public JsonObject json() {

@@ -31,15 +31,7 @@ final class CallTask extends Task {
     @Override
     public void called(CallReply reply) {
         if (dispatch.settle(this)) {
-            byte[] bytes = new byte[reply.body().readableBytes()];
-            reply.body().getBytes(reply.body().readerIndex(), bytes);
-            promise.tryComplete(
-                    new CallAnswer(
-                            reply.status(),
-                            (reply.flags() & CallReply.REPLAYED) != 0,
-                            reply.retryAfterSeconds(),
-                            reply.position(),
-                            Buffer.buffer(bytes)));
+            promise.tryComplete(CallAnswer.of(reply));
         }
     }
 

@@ -62,9 +62,10 @@ public final class Client {
     }
 
     /**
-     * Transfers money. A business refusal is a result, not a failure. If the connection is lost or
-     * the node is temporarily unavailable, the client retries with the same id and backoff. At the
-     * deadline it fails with {@link Kind#OUTCOME_UNKNOWN} or {@link Kind#NOT_EXECUTED}.
+     * Transfers money. A business refusal is a result, not a failure. If the transfer is pending,
+     * the connection is lost or the node is temporarily unavailable, the client retries with the
+     * same id and backoff. At the deadline it fails with {@link Kind#OUTCOME_UNKNOWN} or {@link
+     * Kind#NOT_EXECUTED}.
      *
      * @param id the transaction id, chosen by the caller
      * @param amount a positive amount in minor units of the currency of {@code from}
@@ -92,6 +93,19 @@ public final class Client {
             return Future.failedFuture(closed());
         }
         CallTask task = new CallTask(dispatch, endpoint, request.toBuffer());
+        dispatch.add(task);
+        return task.promise().future();
+    }
+
+    /**
+     * Calls an endpoint that is safe to repeat, such as one with a {@code transaction_id}, until
+     * its answer is final. At the deadline it fails with {@link Kind#OUTCOME_UNKNOWN}.
+     */
+    public Future<CallAnswer> callUntilDecided(int endpoint, JsonObject request) {
+        if (isClosed) {
+            return Future.failedFuture(closed());
+        }
+        RepeatedCall task = new RepeatedCall(dispatch, endpoint, request.toBuffer());
         dispatch.add(task);
         return task.promise().future();
     }

@@ -1,8 +1,10 @@
 package io.windlass.edge.client;
 
 import io.vertx.core.net.SocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -13,9 +15,15 @@ import java.util.stream.Stream;
  * @param agent the program and its version, for the node's log
  * @param waitBudget the timeout of a request, including retries
  * @param waitingMax the maximum number of pending transfers, batches and calls
+ * @param tls empty for connections without TLS
  */
 public record ClientOptions(
-        List<SocketAddress> nodes, String key, String agent, Duration waitBudget, int waitingMax) {
+        List<SocketAddress> nodes,
+        String key,
+        String agent,
+        Duration waitBudget,
+        int waitingMax,
+        Optional<Tls> tls) {
     private static final Duration BUDGET = Duration.ofSeconds(10);
     private static final Duration GREETING = Duration.ofSeconds(1);
     private static final int WAITING_MAX = 65_536;
@@ -37,6 +45,23 @@ public record ClientOptions(
         }
     }
 
+    /** Options without TLS. */
+    public ClientOptions(
+            List<SocketAddress> nodes,
+            String key,
+            String agent,
+            Duration waitBudget,
+            int waitingMax) {
+        this(nodes, key, agent, waitBudget, waitingMax, Optional.empty());
+    }
+
+    /**
+     * The settings of TLS. A node's certificate must be valid for the host by which it is reached.
+     *
+     * @param authorities a PEM file with the certificates to trust; empty for those of the JVM
+     */
+    public record Tls(Optional<Path> authorities) {}
+
     /**
      * The defaults for one node: no API key, a timeout of 10 s, and up to 65,536 pending requests.
      */
@@ -49,27 +74,44 @@ public record ClientOptions(
     public ClientOptions withNode(String host, int port) {
         Stream<SocketAddress> more = Stream.of(SocketAddress.inetSocketAddress(port, host));
         List<SocketAddress> all = Stream.concat(nodes.stream(), more).toList();
-        return new ClientOptions(all, key, agent, waitBudget, waitingMax);
+        return new ClientOptions(all, key, agent, waitBudget, waitingMax, tls);
     }
 
     /** Returns a copy with an API key. */
     public ClientOptions withKey(String newKey) {
-        return new ClientOptions(nodes, newKey, agent, waitBudget, waitingMax);
+        return new ClientOptions(nodes, newKey, agent, waitBudget, waitingMax, tls);
     }
 
     /** Returns a copy with another agent name for the node's log. */
     public ClientOptions withAgent(String newAgent) {
-        return new ClientOptions(nodes, key, newAgent, waitBudget, waitingMax);
+        return new ClientOptions(nodes, key, newAgent, waitBudget, waitingMax, tls);
     }
 
     /** Returns a copy with another request timeout. */
     public ClientOptions withWaitBudget(Duration newBudget) {
-        return new ClientOptions(nodes, key, agent, newBudget, waitingMax);
+        return new ClientOptions(nodes, key, agent, newBudget, waitingMax, tls);
     }
 
     /** Returns a copy with another limit on pending requests. */
     public ClientOptions withWaitingMax(int newMax) {
-        return new ClientOptions(nodes, key, agent, waitBudget, newMax);
+        return new ClientOptions(nodes, key, agent, waitBudget, newMax, tls);
+    }
+
+    /** Returns a copy that connects with TLS and trusts the authorities of the JVM. */
+    public ClientOptions withTls() {
+        return new ClientOptions(
+                nodes, key, agent, waitBudget, waitingMax, Optional.of(new Tls(Optional.empty())));
+    }
+
+    /** Returns a copy that connects with TLS and trusts the certificates of a PEM file. */
+    public ClientOptions withTls(Path authorities) {
+        return new ClientOptions(
+                nodes,
+                key,
+                agent,
+                waitBudget,
+                waitingMax,
+                Optional.of(new Tls(Optional.of(authorities))));
     }
 
     /**

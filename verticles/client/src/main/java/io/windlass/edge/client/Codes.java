@@ -5,6 +5,9 @@ final class Codes {
     /** The command may or may not have been executed. */
     static final int OUTCOME_UNKNOWN = 21;
 
+    /** The disk is full: not executed. */
+    static final int STORAGE_FULL = 20;
+
     /** Overloaded, starting, no leader, leader changed: not executed. */
     private static final int NOT_NOW_FIRST = 16;
 

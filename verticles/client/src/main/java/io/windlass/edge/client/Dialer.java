@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.SocketAddress;
 import io.windlass.base.retry.Backoff;
 import io.windlass.edge.binary.Moved;
@@ -34,11 +35,22 @@ final class Dialer implements Link.Owner {
         this.onRoom = onRoom;
         this.nodes = new Nodes(options.nodes());
         int timeoutMillis = (int) Math.min(Integer.MAX_VALUE, options.patience().toMillis());
-        this.net =
-                vertx.createNetClient(
-                        new NetClientOptions()
-                                .setTcpNoDelay(true)
-                                .setConnectTimeout(Math.max(1, timeoutMillis)));
+        NetClientOptions settings =
+                new NetClientOptions()
+                        .setTcpNoDelay(true)
+                        .setConnectTimeout(Math.max(1, timeoutMillis));
+        options.tls()
+                .ifPresent(
+                        tls -> {
+                            settings.setSsl(true).setHostnameVerificationAlgorithm("HTTPS");
+                            tls.authorities()
+                                    .ifPresent(
+                                            file ->
+                                                    settings.setTrustOptions(
+                                                            new PemTrustOptions()
+                                                                    .addCertPath(file.toString())));
+                        });
+        this.net = vertx.createNetClient(settings);
     }
 
     /** Connects for the first time; each node is tried once. */

@@ -46,6 +46,10 @@ final class Single extends Pending {
         mayBeDone |= mayBe;
     }
 
+    boolean mayBeDone() {
+        return mayBeDone;
+    }
+
     /** The number of attempts. */
     int attempts() {
         return attempts;

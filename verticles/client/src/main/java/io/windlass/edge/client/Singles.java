@@ -4,6 +4,7 @@ import io.vertx.core.Vertx;
 import io.windlass.base.retry.Backoff;
 import io.windlass.edge.binary.PackedReplies;
 import io.windlass.edge.binary.TransferFrame;
+import io.windlass.edge.binary.TransferResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,11 +144,15 @@ final class Singles {
 
     private void settle(Single single, PackedReplies replies, int place, List<Single> again) {
         int code = replies.code(place);
-        if (Codes.isForAnotherTime(code)) {
-            single.missed(code == Codes.OUTCOME_UNKNOWN);
+        TransferResult result = replies.result(place);
+        // "Not executed" says nothing about an earlier attempt whose outcome is open.
+        if (result.isPending()
+                || Codes.isForAnotherTime(code)
+                || (single.mayBeDone() && code == Codes.STORAGE_FULL)) {
+            single.missed(result.isPending() || code == Codes.OUTCOME_UNKNOWN);
             again.add(single);
         } else if (waiting.remove(single)) {
-            single.promise().tryComplete(replies.result(place));
+            single.promise().tryComplete(result);
         }
     }
 

@@ -5,10 +5,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.windlass.base.retry.Backoff;
 import io.windlass.edge.binary.TransferResult;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
@@ -27,6 +29,12 @@ import java.util.function.Supplier;
 public final class Windlass implements AutoCloseable {
     private static final int OPEN_ACCOUNT = 101;
     private static final int READ_BALANCE = 103;
+    private static final int REVERSE = 118;
+    private static final int PLACE_HOLD = 131;
+    private static final int CAPTURE = 133;
+    private static final int VOID_HOLD = 134;
+    private static final int GROUP = 136;
+    private static final int READ_STATEMENT = 143;
     private static final int OPEN_LEADERBOARD = 201;
     private static final int REPORT_SCORE = 202;
     private static final int READ_TOP = 204;
@@ -143,6 +151,96 @@ public final class Windlass implements AutoCloseable {
                                         both ->
                                                 one.transfer(
                                                         id, both.get(0), both.get(1), amount)));
+    }
+
+    /** Reserves money for {@code to}; a {@code lifetime} of zero never ends. */
+    public WalletResult hold(
+            String holdId,
+            String from,
+            String to,
+            BigDecimal amount,
+            String currency,
+            Duration lifetime) {
+        JsonObject request = Leg.hold(holdId, from, to, amount, currency, lifetime).request(holdId);
+        request.remove("hold_id");
+        return decide(PLACE_HOLD, request);
+    }
+
+    /** Pays all that is left of a hold of {@code from}. */
+    public WalletResult capture(String id, String holdId, String from) {
+        return decide(CAPTURE, Leg.capture(holdId, from).request(id));
+    }
+
+    /** Pays an amount from a hold of {@code from}; {@code isFinal} releases the rest. */
+    public WalletResult capture(
+            String id, String holdId, String from, BigDecimal amount, boolean isFinal) {
+        return decide(CAPTURE, Leg.capture(holdId, from, amount, isFinal).request(id));
+    }
+
+    /** Releases what is left of a hold of {@code from}. */
+    public WalletResult voidHold(String id, String holdId, String from) {
+        return decide(VOID_HOLD, Leg.voidHold(holdId, from).request(id));
+    }
+
+    /** Makes 2 to 64 legs, or none. */
+    public WalletResult group(String id, List<Leg> legs) {
+        return decide(
+                GROUP,
+                JsonObject.of(
+                        "transaction_id",
+                        id,
+                        "legs",
+                        new JsonArray(legs.stream().map(Leg::json).toList())));
+    }
+
+    /**
+     * Gives back what is left of the transfer, capture or group {@code original} that {@code from}
+     * has paid.
+     */
+    public WalletResult reverse(String id, String original, String from) {
+        return decide(REVERSE, reversal(id, original, from));
+    }
+
+    /** Gives back an amount of a transfer or a capture. */
+    public WalletResult reverse(String id, String original, String from, BigDecimal amount) {
+        return decide(REVERSE, reversal(id, original, from).put("amount", amount.toPlainString()));
+    }
+
+    /** Gives back an amount of the leg of a group with the index {@code leg}. */
+    public WalletResult reverse(
+            String id, String original, String from, int leg, BigDecimal amount) {
+        return decide(
+                REVERSE,
+                reversal(id, original, from).put("leg", leg).put("amount", amount.toPlainString()));
+    }
+
+    private static JsonObject reversal(String id, String original, String from) {
+        return JsonObject.of("transaction_id", id, "transfer_id", original, "from_account", from);
+    }
+
+    /** Reads the first page of an account's statement. */
+    public StatementPage statement(String account) {
+        return StatementPage.of(
+                ask(READ_STATEMENT, JsonObject.of("account_id", account, "consistency", "strong")));
+    }
+
+    /** Reads the page that a {@link StatementPage#nextCursor} leads to. */
+    public StatementPage statement(String account, String cursor) {
+        return StatementPage.of(
+                ask(
+                        READ_STATEMENT,
+                        JsonObject.of(
+                                "account_id", account, "cursor", cursor, "consistency", "strong")));
+    }
+
+    /** A refusal by a rule of the wallet has the status 409 or 422, and is a result. */
+    private WalletResult decide(int endpoint, JsonObject request) {
+        CallAnswer answer = on(one -> one.callUntilDecided(endpoint, request));
+        if (answer.status() >= 300 && answer.status() != 409 && answer.status() != 422) {
+            throw new RefusedException(answer);
+        }
+        JsonObject body = answer.json();
+        return new WalletResult(answer.status() < 300 ? "" : body.getString("code"), body);
     }
 
     /** Opens a leaderboard that sums reported scores. Succeeds if it already exists. */

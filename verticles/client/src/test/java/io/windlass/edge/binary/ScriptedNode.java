@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * The other end of a client's connections: frames as a node would send them, by a test's word. Used
@@ -46,6 +47,26 @@ public final class ScriptedNode implements AutoCloseable {
         /** Answers all of them with one code. */
         public void answer(int code) {
             answer(index -> code);
+        }
+
+        /** Answers that none of them has an outcome yet. */
+        public void answerPending() {
+            talk.send(
+                    new TransfersReply(
+                            IntStream.range(0, ids.size())
+                                    .mapToObj(
+                                            i ->
+                                                    new TransferResult(
+                                                            i,
+                                                            0,
+                                                            TransferResult.PENDING,
+                                                            i + 1,
+                                                            1,
+                                                            0,
+                                                            0,
+                                                            1))
+                                    .toList()),
+                    correlation);
         }
 
         /** Answers each with its code, the last one first: the order is free. */

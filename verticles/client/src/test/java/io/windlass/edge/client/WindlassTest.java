@@ -10,11 +10,15 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** The blocking client throws failures on the calling thread. */
 class WindlassTest {
+    private static final int INSUFFICIENT_FUNDS = 1_032;
+
     @Test
     void aNodeThatIsNotThereIsWaitedForUntilTheTimeIsUp() throws IOException {
         int port;
@@ -40,6 +44,41 @@ class WindlassTest {
             assertEquals(
                     "no handle for " + ScriptedNode.MISSING + ": account-not-found",
                     why.getMessage());
+        }
+    }
+
+    @Test
+    void aPendingPaymentIsAskedForAgainUntilItHasAnOutcome() {
+        try (ClientFixture fixture = new ClientFixture(10);
+                Windlass node = Windlass.connect(fixture.options())) {
+            List<UUID> asked = new ArrayList<>();
+            fixture.run(
+                    () ->
+                            fixture.node.onTransfers(
+                                    frame -> {
+                                        asked.addAll(frame.ids());
+                                        if (asked.size() < 3) {
+                                            frame.answerPending();
+                                        } else {
+                                            frame.answer(INSUFFICIENT_FUNDS);
+                                        }
+                                    }));
+            UUID id = UUID.randomUUID();
+
+            assertEquals("insufficient-funds", node.pay(id, "alice", "bob", 1).reason());
+            fixture.run(() -> assertEquals(List.of(id, id, id), asked));
+        }
+    }
+
+    @Test
+    void aPaymentThatStaysPendingIsNoSuccess() {
+        try (ClientFixture fixture = new ClientFixture(10);
+                Windlass node =
+                        Windlass.connect(fixture.options().withWaitBudget(Duration.ofSeconds(1)))) {
+            fixture.run(() -> fixture.node.onTransfers(ScriptedNode.Transfers::answerPending));
+
+            assertThrows(
+                    ClientException.class, () -> node.pay(UUID.randomUUID(), "alice", "bob", 1));
         }
     }
 }

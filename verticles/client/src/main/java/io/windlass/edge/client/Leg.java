@@ -1,0 +1,79 @@
+package io.windlass.edge.client;
+
+import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
+import java.time.Duration;
+
+/** A leg of a group. Amounts are decimals of the currency, such as 4.50. Immutable. */
+public final class Leg {
+    private final JsonObject fields;
+
+    private Leg(JsonObject fields) {
+        this.fields = fields;
+    }
+
+    /** Moves money. */
+    public static Leg transfer(String from, String to, BigDecimal amount, String currency) {
+        return new Leg(
+                JsonObject.of(
+                        "from_account",
+                        from,
+                        "to_account",
+                        to,
+                        "amount",
+                        amount.toPlainString(),
+                        "currency",
+                        currency));
+    }
+
+    /** Places a hold; a {@code lifetime} of zero never ends. */
+    public static Leg hold(
+            String holdId,
+            String from,
+            String to,
+            BigDecimal amount,
+            String currency,
+            Duration lifetime) {
+        return new Leg(
+                transfer(from, to, amount, currency)
+                        .fields
+                        .put("op", "hold")
+                        .put("hold_id", holdId)
+                        .put("expires_in", seconds(lifetime)));
+    }
+
+    /** Pays all that is left of a hold. */
+    public static Leg capture(String holdId, String from) {
+        return new Leg(JsonObject.of("op", "capture", "hold_id", holdId, "from_account", from));
+    }
+
+    /** Pays an amount from a hold; {@code isFinal} releases the rest. */
+    public static Leg capture(String holdId, String from, BigDecimal amount, boolean isFinal) {
+        return new Leg(
+                capture(holdId, from)
+                        .fields
+                        .put("amount", amount.toPlainString())
+                        .put("final", isFinal));
+    }
+
+    /** Releases what is left of a hold. */
+    public static Leg voidHold(String holdId, String from) {
+        return new Leg(JsonObject.of("op", "void", "hold_id", holdId, "from_account", from));
+    }
+
+    /** Rounds up, since 0 seconds mean for ever. */
+    private static long seconds(Duration lifetime) {
+        return lifetime.plusSeconds(1).minusNanos(1).toSeconds();
+    }
+
+    JsonObject json() {
+        return fields.copy();
+    }
+
+    /** The same step as a request of its own. */
+    JsonObject request(String id) {
+        JsonObject request = json().put("transaction_id", id);
+        request.remove("op");
+        return request;
+    }
+}
