@@ -122,6 +122,7 @@ final class Node {
         this.access = new NodeAccess(config, out, registry);
         this.metrics = metrics(out);
         out.open(metrics.outside(), machine.clock());
+        engines.announce(service, features, metrics.outside());
         this.ports = ports();
     }
 

@@ -104,6 +104,7 @@ public final class FusedNode implements AutoCloseable {
                 plan.queue(),
                 plan.kafka(),
                 plan.ledger(),
+                plan.businessEvents(),
                 plan.redis(),
                 plan.loops(),
                 plan.groups(),

@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param queue the port and the backend of the message queue
  * @param kafka where events go, if they do
  * @param ledger where those of the wallet go, if they do
+ * @param businessEvents where its business events go, if they do
  * @param redis where scores are mirrored, if they are
  * @param loops its event loops
  * @param groups its groups of partitions
@@ -47,6 +48,7 @@ public record NodeConfig(
         QueueConfig queue,
         Optional<KafkaSettings> kafka,
         Optional<KafkaSettings> ledger,
+        Optional<KafkaSettings> businessEvents,
         Optional<RedisSettings> redis,
         EventLoops loops,
         Groups groups,
@@ -86,6 +88,7 @@ public record NodeConfig(
                 QueueConfig.of(settings, queue(settings, http.settings())),
                 EnginesConfig.kafka(settings),
                 EnginesConfig.ledger(settings),
+                EnginesConfig.topic(settings, Setting.WALLET_EVENTS_TOPIC),
                 EnginesConfig.redis(settings),
                 EventLoops.of(loops, partitions, Runtime.getRuntime().availableProcessors()),
                 groups,

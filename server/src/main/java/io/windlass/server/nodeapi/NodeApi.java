@@ -22,6 +22,7 @@ public final class NodeApi {
     private static final int CONNECTIONS = 128;
     private static final long TIMEOUT_MILLIS = 60_000;
     private static final int PROBLEM = 300;
+    private static final int UNAUTHENTICATED = 401;
     private static final int NOT_FOUND = 404;
 
     private final HttpClient client;
@@ -39,7 +40,10 @@ public final class NodeApi {
 
         /** The reason of a refusal. */
         public String detail() {
-            return json().getString("detail", "status " + status);
+            String detail = json().getString("detail", "status " + status);
+            return status == UNAUTHENTICATED
+                    ? detail + "; give an API key with --key or WINDLASS_KEY"
+                    : detail;
         }
     }
 

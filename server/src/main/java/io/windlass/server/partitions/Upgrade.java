@@ -38,7 +38,7 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
         if ((peers.isPresent() || isSplit) && isNew(partitions)) {
             return retry(FormatFeature.NEWEST, vertx);
         }
-        return isSplit || config.ledger().isPresent()
+        return isSplit || config.ledger().isPresent() || config.businessEvents().isPresent()
                 ? retry(WALLET_FORMAT, vertx)
                 : Future.succeededFuture();
     }

@@ -5,6 +5,7 @@ import io.windlass.edge.http.endpoint.ListTable;
 import io.windlass.edge.request.RequestReader;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.PartialWriter;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
@@ -16,11 +17,16 @@ import io.windlass.kernel.partition.LogReplay;
 import io.windlass.kernel.partition.Published;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Writes the accounts of partitions that were replayed as {@code GET /v1/accounts} lists them. */
+/**
+ * Writes the accounts of partitions that were replayed as {@code GET /v1/accounts} lists them, then
+ * the money in transit.
+ */
 final class PastBalances {
     private static final String PATH = "/v1/accounts";
+    private static final String BALANCES = "/v1/balances/query";
 
     private PastBalances() {}
 
@@ -53,8 +59,43 @@ final class PastBalances {
                     out.print(table.rows(page));
                     cursor = ListTable.next(page);
                 }
+                out.print(table.rows(inTransit(feature, partitions, tenant)));
             }
         }
+    }
+
+    /**
+     * The money between partitions as a page of accounts, so that each currency sums up to zero.
+     */
+    private static <S> Document inTransit(
+            Feature<S> feature, List<LogReplay> partitions, int tenant) {
+        Endpoint<S> query =
+                feature.endpoints().stream()
+                        .filter(one -> one.path().equals(BALANCES))
+                        .findAny()
+                        .orElseThrow();
+        Read<Request> request =
+                new RequestReader(query, new Nothing())
+                        .read(
+                                Principal.unrestricted(Principal.Kind.NODE, tenant),
+                                List.of(),
+                                "",
+                                Map.of("accounts", List.of()));
+        Document balances =
+                page(
+                        feature,
+                        partitions,
+                        good(request.then(((Verb.Ask<S>) query.verb()).reader()::read)));
+        return out ->
+                balances.write(
+                        new PartialWriter() {
+                            @Override
+                            public void list(String name, List<? extends Document> rows) {
+                                if (name.equals("in_transit")) {
+                                    out.list("accounts", rows);
+                                }
+                            }
+                        });
     }
 
     private static <S> Document page(

@@ -26,6 +26,7 @@ public final class PartitionMeters {
     private volatile long tableBytes;
     private volatile boolean isWritable = true;
     private final Map<Integer, Counter> events = new HashMap<>();
+    private final Map<String, Counter> businessEvents = new HashMap<>();
     private final Map<String, AtomicLong> rows = new HashMap<>();
     private volatile long firstSequence = 1;
     private volatile int damagedSegments;
@@ -54,6 +55,7 @@ public final class PartitionMeters {
                                 .register(registry);
                 events.put(type.number(), counter);
             }
+            feature.businessEvents().forEach(name -> businessEvents.put(name, business(name)));
         }
         this.commits =
                 AnswerTimes.timer("windlass_frame_commit")
@@ -88,6 +90,14 @@ public final class PartitionMeters {
                 counter(
                         "windlass_partition_failures",
                         "Failures after which the partition was restarted");
+    }
+
+    private Counter business(String name) {
+        return Counter.builder("windlass_business_events")
+                .description("Business events, counted by the leader that committed them")
+                .tag("partition", number)
+                .tag("type", name)
+                .register(registry);
     }
 
     private Counter counter(String name, String description) {
@@ -199,6 +209,10 @@ public final class PartitionMeters {
     /** Events of a type have committed. */
     public void counted(int type, int count) {
         events.get(type).increment(count);
+    }
+
+    void counted(String businessEvent, int count) {
+        businessEvents.get(businessEvent).increment(count);
     }
 
     /** A frame has committed. */

@@ -322,6 +322,11 @@ public final class PartitionWatch implements PartitionObserver {
     }
 
     @Override
+    public void counted(String businessEvent, int count) {
+        meters.counted(businessEvent, count);
+    }
+
+    @Override
     public void committed(int count, long nanos) {
         meters.committed(nanos);
     }

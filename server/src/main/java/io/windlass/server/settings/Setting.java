@@ -73,6 +73,11 @@ public enum Setting {
     KAFKA_TOPIC("windlass-events"),
     /** The Kafka topic that receives the events of accounts; empty for none. */
     WALLET_TOPIC(""),
+    /**
+     * The Kafka topic that receives transfer.succeeded and the other business events; empty for
+     * none.
+     */
+    WALLET_EVENTS_TOPIC(""),
     /** A Redis that scores are mirrored to, like redis://127.0.0.1:6379; empty for none. */
     REDIS_SERVER(""),
     /** The beginning of the names of its sorted sets. */

@@ -7,6 +7,11 @@ import io.windlass.edge.external.redis.RedisPositions;
 import io.windlass.edge.external.redis.RedisSets;
 import io.windlass.edge.external.redis.RedisSink;
 import io.windlass.edge.node.hosting.SystemClock;
+import io.windlass.edge.node.routing.NodeService;
+import io.windlass.features.wallet.WalletFeature;
+import io.windlass.features.webhooks.WebhooksFeature;
+import io.windlass.kernel.effect.Outside;
+import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.EventSink;
 import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.ranks.SortedSets;
@@ -14,6 +19,7 @@ import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -26,16 +32,20 @@ public final class Engines {
 
     private final Optional<EventSink> kafka;
     private final Optional<EventSink> ledger;
+    private final Optional<EventSink> business;
     private final Optional<RedisClient> redis;
     private final Optional<EventSink> mirror;
     private final QueueBackend queue;
     private final int partitions;
+    private volatile IntFunction<Optional<EventSink>> webhooks = partition -> Optional.empty();
 
     /** Starts connecting in the background. */
     public Engines(NodeConfig config, Vertx vertx) {
         this.partitions = config.groups().of(GroupKind.LIVE).partitions();
         this.kafka = config.kafka().map(settings -> KafkaSink.start(vertx, settings));
         this.ledger = config.ledger().map(settings -> KafkaSink.start(vertx, settings));
+        this.business =
+                config.businessEvents().map(settings -> KafkaSink.start(vertx, settings, true));
         this.redis = config.redis().map(settings -> RedisClient.start(vertx, settings));
         this.queue = QueueBackend.of(config.queue(), vertx);
         this.mirror = redis.map(RedisSink::new);
@@ -44,13 +54,42 @@ public final class Engines {
     /** The engines that the events of a partition are sent to. */
     public List<EventSink> sinks(int partition) {
         return GroupKind.having(partition) == GroupKind.MONEY
-                ? ledger.stream().toList()
+                ? Stream.of(ledger, business, webhooks.apply(partition))
+                        .flatMap(Optional::stream)
+                        .toList()
                 : Stream.of(kafka, mirror).flatMap(Optional::stream).toList();
+    }
+
+    /**
+     * Sends the wallet's business events to webhooks as well, if the node has both. Call before
+     * partitions start.
+     */
+    public void announce(NodeService service, List<Feature<?>> features, Outside outside) {
+        webhooks =
+                partition ->
+                        find(features, WebhooksFeature.class)
+                                .flatMap(
+                                        hooks ->
+                                                find(features, WalletFeature.class)
+                                                        .map(
+                                                                wallet ->
+                                                                        new WebhookSink(
+                                                                                service,
+                                                                                hooks,
+                                                                                wallet,
+                                                                                outside,
+                                                                                partition - 1)));
+    }
+
+    private static <F> Optional<F> find(List<Feature<?>> features, Class<F> type) {
+        return features.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     /** Stops all sinks. */
     public void stop() {
-        Stream.of(kafka, ledger, mirror).flatMap(Optional::stream).forEach(EventSink::stop);
+        Stream.of(kafka, ledger, business, mirror)
+                .flatMap(Optional::stream)
+                .forEach(EventSink::stop);
         queue.stop();
     }
 

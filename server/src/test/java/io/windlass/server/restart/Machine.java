@@ -345,15 +345,33 @@ public final class Machine implements PartitionObserver {
             submit(feature, intent.value().command(), onReply);
         } else if (endpoint.verb() instanceof Verb.Ask<S> ask) {
             var asking = (Read.Good<? extends Verb.Asking<S>>) ask.reader().read(request);
-            Verb.Inquiry<S> inquiry = (Verb.Inquiry<S>) asking.value();
-            partition.ask(feature, inquiry.question(), onReply);
+            ask(feature, asking.value(), onReply);
         } else if (endpoint.verb() instanceof Verb.Prepare<S> prepare) {
             var found = (Read.Good<Verb.Preparation<S>>) prepare.reader().read(request);
             Verb.Preparation<S> preparation = found.value();
-            partition.ask(
+            ask(
                     feature,
-                    ((Verb.Inquiry<S>) preparation.inquiry()).question(),
+                    preparation.inquiry(),
                     asked -> submit(feature, preparation.intent().get().command(), onReply));
         }
+    }
+
+    private <S> void ask(Feature<S> feature, Verb.Asking<S> asking, Consumer<Reply> onReply) {
+        if (asking instanceof Verb.Inquiry<S> inquiry) {
+            partition.ask(feature, inquiry.question(), onReply);
+            return;
+        }
+        Verb.Gathering<S> rounds = (Verb.Gathering<S>) asking;
+        partition.ask(
+                feature,
+                rounds.question(0),
+                reply ->
+                        (reply.isAccepted() ? rounds.answer() : Optional.of(reply.answer()))
+                                .ifPresentOrElse(
+                                        answer ->
+                                                onReply.accept(
+                                                        new Reply(
+                                                                answer, reply.positions(), false)),
+                                        () -> ask(feature, asking, onReply)));
     }
 }

@@ -17,12 +17,15 @@ import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Replies;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.query.Question;
 import io.windlass.server.simulation.wallet.Parcel;
 import io.windlass.server.simulation.wallet.Told;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -64,9 +67,15 @@ final class Door<S> {
         Request request = good(ReadRequest.read(0, shared, endpoint.fields(), call.fields()), call);
         if (endpoint.verb() instanceof Verb.Submit<S> submit) {
             Verb.Intent<S> intent = good(submit.reader().read(request), call).in(lives.size(), 1);
-            // Only an opening waits for all stripes, so that transfers race with freezes and
-            // closings.
-            if (call.is(Call.OPEN) && call.isStriped() && intent.spread().isPresent()) {
+            // A change of stripes waits for none, so that transfers race with it. Groups with hold
+            // legs run without their plan, since the model knows no leg that funds another.
+            boolean isPlanned =
+                    call.is(Call.OPEN)
+                            ? call.isStriped()
+                            : call.is(Call.TRANSFER)
+                                    || (call.is(Call.GROUP)
+                                            && !call.text("legs").contains("hold_id"));
+            if (isPlanned && lives.size() > 1 && intent.spread().isPresent()) {
                 run(
                         intent.spread().get().apply(1).begin(lives.size()),
                         Reply.of(Unavailable.FAILED),
@@ -112,6 +121,22 @@ final class Door<S> {
                     intent.route(),
                     partition -> partition.submit(feature, intent.command(), then),
                     onReply);
+        } else if (step instanceof Plan.Submit<S> submit) {
+            lives.get(submit.partition())
+                    .post(
+                            partition ->
+                                    partition.submit(
+                                            feature,
+                                            submit.command(),
+                                            reply ->
+                                                    run(
+                                                            submit.then().apply(reply.answer()),
+                                                            last,
+                                                            onReply)));
+        } else if (step instanceof Plan.Ask<S> ask) {
+            ask(
+                    new TreeMap<>(ask.questions()),
+                    answer -> run(ask.then().apply(answer), last, onReply));
         } else {
             Answer answer =
                     step instanceof Plan.Retry<S> retry
@@ -124,28 +149,56 @@ final class Door<S> {
         }
     }
 
-    /** Asks the partitions from {@code index} on, in one round. */
-    private void gather(Verb.Gathering<S> gathering, int index, Consumer<Reply> onReply) {
-        Consumer<Reply> next =
-                reply -> {
-                    if (!reply.isAccepted()) {
-                        onReply.accept(reply);
-                    } else if (index + 1 < lives.size()) {
-                        gather(gathering, index + 1, onReply);
-                    } else {
-                        onReply.accept(
-                                new Reply(
-                                        gathering.answer().orElseThrow(),
-                                        reply.positions(),
-                                        false));
-                    }
-                };
-        lives.get(index).post(partition -> partition.ask(feature, gathering.question(index), next));
+    /** Asks partitions by their index, one after the other, until one refuses. */
+    private void ask(NavigableMap<Integer, Question<S>> questions, Consumer<Answer> then) {
+        Map.Entry<Integer, Question<S>> next = questions.pollFirstEntry();
+        if (next == null) {
+            then.accept(Answer.done(out -> {}));
+            return;
+        }
+        lives.get(next.getKey())
+                .post(
+                        partition ->
+                                partition.ask(
+                                        feature,
+                                        next.getValue(),
+                                        reply -> {
+                                            if (reply.isAccepted()) {
+                                                ask(questions, then);
+                                            } else {
+                                                then.accept(reply.answer());
+                                            }
+                                        }));
+    }
+
+    /** Asks the partitions from {@code index} on, in rounds; {@code last} is the newest reply. */
+    private void gather(
+            Verb.Gathering<S> gathering, int index, Reply last, Consumer<Reply> onReply) {
+        if (index == lives.size()) {
+            gathering
+                    .answer()
+                    .ifPresentOrElse(
+                            answer -> onReply.accept(new Reply(answer, last.positions(), false)),
+                            () -> gather(gathering, 0, last, onReply));
+        } else if (!gathering.asks(index, lives.size())) {
+            gather(gathering, index + 1, last, onReply);
+        } else {
+            Consumer<Reply> next =
+                    reply -> {
+                        if (reply.isAccepted()) {
+                            gather(gathering, index + 1, reply, onReply);
+                        } else {
+                            onReply.accept(reply);
+                        }
+                    };
+            lives.get(index)
+                    .post(partition -> partition.ask(feature, gathering.question(index), next));
+        }
     }
 
     private void ask(Verb.Asking<S> asking, Consumer<Reply> onReply) {
         if (!(asking instanceof Verb.Inquiry<S> inquiry)) {
-            gather((Verb.Gathering<S>) asking, 0, onReply);
+            gather((Verb.Gathering<S>) asking, 0, Reply.of(Unavailable.FAILED), onReply);
             return;
         }
         deliver(

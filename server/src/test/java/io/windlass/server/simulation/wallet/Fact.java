@@ -29,6 +29,7 @@ public interface Fact {
     int STRIPES_ORDERED = 0x01B1;
     int STRIPE_SYNCED = 0x01B2;
     int STRIPE_REPORTED = 0x01B3;
+    int CLAIMED = 0x01C0;
     int FORMAT_RAISED = 0x0F82;
     int CONFIRMED = 0x01FF;
 
@@ -86,6 +87,7 @@ public interface Fact {
      *
      * @param reverses the id of the transfer whose money it gives back, empty if it is none
      * @param original the amount of that one
+     * @param hasDetails whether it follows the rules of format 3
      */
     record Wanted(
             String id,
@@ -94,7 +96,19 @@ public interface Fact {
             String from,
             String to,
             String reverses,
-            long original) {}
+            long original,
+            boolean hasDetails) {
+        Wanted(
+                String id,
+                int currency,
+                long amount,
+                String from,
+                String to,
+                String reverses,
+                long original) {
+            this(id, currency, amount, from, to, reverses, original, false);
+        }
+    }
 
     /** A transfer with a note was done in one partition if the code is 0, or refused. */
     record Noted(Wanted wanted, int code, List<HoldFact.Posted> accounts) implements Fact {}
@@ -213,6 +227,7 @@ public interface Fact {
                 || type >>> 8 == HOTEL
                 || type >>> 8 == QUEUE
                 || type >>> 8 == PAYMENT
+                || type == CLAIMED
                 || type == STRIPED
                 || type == STRIPES_ORDERED
                 || type == FORMAT_RAISED
@@ -259,19 +274,41 @@ public interface Fact {
         long amount = source.u64();
         String from = source.text();
         String to = source.text();
-        if ((flags & 2) != 0) {
+        Note note = (flags & 2) == 0 ? new Note("", 0, false) : note(source);
+        return new Wanted(
+                id,
+                currency,
+                amount,
+                from,
+                to,
+                note.reverses(),
+                note.original(),
+                note.hasDetails());
+    }
+
+    /** The parts of a note that rules depend on. */
+    record Note(String reverses, long original, boolean hasDetails) {}
+
+    static Note note(Source source) {
+        source.text();
+        for (int texts = source.u8(); texts > 0; texts--) {
             source.text();
-            for (int texts = source.u8(); texts > 0; texts--) {
-                source.text();
-                source.text();
-            }
-            if (source.u8() != 0) {
-                boolean hasText = source.u8() == 1;
-                String reverses = words(source.u128(), hasText, source);
-                return new Wanted(id, currency, amount, from, to, reverses, source.u64());
-            }
+            source.text();
         }
-        return new Wanted(id, currency, amount, from, to, "", 0);
+        int flags = source.u8();
+        String reverses = "";
+        long original = 0;
+        if ((flags & 3) != 0) {
+            boolean hasText = source.u8() == 1;
+            reverses = words(source.u128(), hasText, source);
+            original = source.u64();
+        }
+        Violation.unless((flags & 8) == 0, "nobody here reverses a capture or a leg");
+        if ((flags & 4) != 0) {
+            source.u32();
+            source.text();
+        }
+        return new Note(reverses, original, (flags & 4) != 0);
     }
 
     private static Touched touched(Source source) {

@@ -80,7 +80,9 @@ interface HoldFact extends Fact {
         String to = source.text();
         source.text();
         boolean isFinal = source.u8() == 1;
-        source.u8();
+        if ((source.u8() & 2) != 0) {
+            Fact.note(source);
+        }
         Left left = left(source);
         long amount = type == CAPTURED ? source.u64() : 0;
         long released = type == CAPTURED ? source.u64() : 0;

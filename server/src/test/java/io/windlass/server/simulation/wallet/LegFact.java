@@ -1,6 +1,7 @@
 package io.windlass.server.simulation.wallet;
 
 import io.windlass.base.wire.Source;
+import io.windlass.server.simulation.harness.Violation;
 import io.windlass.server.simulation.wallet.HoldFact.Posted;
 import io.windlass.server.simulation.wallet.TriedFact.Failure;
 import java.util.ArrayList;
@@ -136,7 +137,9 @@ interface LegFact extends TriedFact {
         Fact.Wanted wanted = new Fact.Wanted(hold.hold(), 0, 0, hold.from(), source.text(), "", 0);
         String part = source.text();
         boolean isFinal = source.u8() == 1;
-        source.u8();
+        if ((source.u8() & 2) != 0) {
+            Fact.note(source);
+        }
         Step leg = new Step(0, CAPTURE, wanted, source.u32(), source.u32(), 0, part, isFinal);
         Fact.wanted(source);
         source.u64();
@@ -169,16 +172,15 @@ interface LegFact extends TriedFact {
             Fact.Wanted wanted =
                     new Fact.Wanted(
                             HoldFact.words(source), currency, amount, payer, receiver, "", 0);
-            legs.add(
-                    new Step(
-                            index,
-                            op,
-                            wanted,
-                            from,
-                            to,
-                            source.u64(),
-                            source.text(),
-                            source.u8() == 1));
+            long seconds = source.u64();
+            String part = source.text();
+            int flags = source.u8();
+            if ((flags & 2) != 0) {
+                Fact.note(source);
+            }
+            Violation.unless(
+                    (flags & 4) == 0, "the simulated edge foresees no leg that funds another");
+            legs.add(new Step(index, op, wanted, from, to, seconds, part, (flags & 1) != 0));
         }
         return legs;
     }

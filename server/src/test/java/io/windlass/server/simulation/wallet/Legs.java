@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Applies the legs of a group to the accounts of one partition, in order. A later leg can spend
- * incoming money only after it is settled.
+ * Applies the legs of a group to the accounts of one partition, in order. In format 3 a later leg
+ * can spend what an earlier one brings, and only the rest is held.
  */
 final class Legs {
     private final Balances balances;
@@ -92,7 +92,23 @@ final class Legs {
 
     private Optional<Account> account(String id) {
         long[] sums = changes.getOrDefault(id, new long[3]);
-        return balances.find(id).map(account -> account.plus(sums[0], sums[1], sums[2], 0));
+        return balances.find(id)
+                .map(
+                        account ->
+                                account.plus(
+                                        sums[0], sums[1] - (isNet() ? sums[2] : 0), sums[2], 0));
+    }
+
+    private boolean isNet() {
+        return legs.get(0).wanted().hasDetails();
+    }
+
+    private long held(long[] sums) {
+        return !isNet()
+                ? sums[1]
+                : sums[1] > 0
+                        ? Math.max(0, sums[1] - sums[2])
+                        : Math.min(0, sums[1] - Math.min(0, sums[2]));
     }
 
     private void add(String id, long posted, long held, long incoming) {
@@ -107,7 +123,8 @@ final class Legs {
         Violation.unless(accounts.size() == changes.size(), "I19: other accounts have changed");
         Iterator<HoldFact.Posted> told = accounts.iterator();
         changes.forEach(
-                (id, sums) -> balances.post(id, told.next(), sums[0], sums[1], sums[2], sequence));
+                (id, sums) ->
+                        balances.post(id, told.next(), sums[0], held(sums), sums[2], sequence));
         owed.forEach(balances::owe);
     }
 }

@@ -134,8 +134,12 @@ interface TriedFact extends Fact {
             source.u32();
             long paid = source.u64();
             long released = source.u64();
+            for (int count = released < 0 ? source.u8() : 0; count > 0; count--) {
+                skipShare(source);
+            }
             skipShare(source);
-            return new Paid(sender, number, key, paid, released, HoldFact.posted(source));
+            return new Paid(
+                    sender, number, key, paid, released & Long.MAX_VALUE, HoldFact.posted(source));
         }
         source.position(source.position() + 21);
         Optional<Failure> no = possibleFailure(source);
@@ -173,9 +177,13 @@ interface TriedFact extends Fact {
 
     /** With the names that it has for statements. */
     private static void skipShare(Source source) {
-        source.position(source.position() + 52);
+        boolean isNoted = source.u32() < 0;
+        source.position(source.position() + 48);
         source.text();
         source.text();
+        if (isNoted) {
+            Fact.note(source);
+        }
     }
 
     private static Group group(Source source) {

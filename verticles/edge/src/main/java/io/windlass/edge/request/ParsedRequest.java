@@ -56,6 +56,11 @@ final class ParsedRequest implements Request {
         return published.shared(type);
     }
 
+    @Override
+    public boolean writes(int format) {
+        return published.writes(format);
+    }
+
     /** Fields are few and are constants, so a scan by reference is faster than a map. */
     @SuppressWarnings("ReferenceEquality")
     private int index(Field<?> field) {

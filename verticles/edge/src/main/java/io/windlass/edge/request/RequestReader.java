@@ -9,6 +9,7 @@ import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.ItemTexts;
 import io.windlass.kernel.partition.Freshness;
@@ -25,7 +26,7 @@ import java.util.Optional;
  */
 public final class RequestReader {
     /** The error code of a member or parameter that the endpoint does not have. */
-    public static final String UNKNOWN_FIELD = "unknown-field";
+    public static final String UNKNOWN_FIELD = FieldType.UNKNOWN_FIELD;
 
     /** The error code of an {@code Idempotency-Key} that differs from the request's id. */
     public static final String HEADER_CONFLICT = "idempotency-header-conflict";

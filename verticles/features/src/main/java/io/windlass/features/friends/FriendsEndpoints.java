@@ -119,7 +119,7 @@ final class FriendsEndpoints {
                 Endpoint.Method.PUT,
                 FRIEND,
                 Endpoint.Scope.WRITE,
-                "Creates a friendship, or changes its precision or expiry",
+                "Creates a friendship, or replaces its expiry and changes its precision",
                 form.fields(),
                 Optional.empty(),
                 new Verb.Submit<>(

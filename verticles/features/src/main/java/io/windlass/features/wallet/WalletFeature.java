@@ -20,9 +20,12 @@ import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.holds.PayBranch;
 import io.windlass.features.wallet.holds.PlaceHold;
 import io.windlass.features.wallet.holds.TryPart;
+import io.windlass.features.wallet.ledger.AwaitFormat;
 import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.NotedTransfer;
 import io.windlass.features.wallet.ledger.Registry;
 import io.windlass.features.wallet.ledger.Transfer;
@@ -60,6 +63,9 @@ import java.util.stream.Stream;
 
 /** Accounts, transfers and currencies. */
 public final class WalletFeature implements ChannelFeature<Wallets> {
+    /** The names of the events that the wallet announces, such as {@code transfer.succeeded}. */
+    public static final List<String> BUSINESS_EVENTS = EventNames.ALL;
+
     private static final int DUE_MAX = 1_000;
     private static final List<MessageType<Command<Wallets>>> COMMANDS =
             Stream.concat(
@@ -88,7 +94,9 @@ public final class WalletFeature implements ChannelFeature<Wallets> {
                                     HearPart.class,
                                     CaptureAcross.class,
                                     HoldCommand.class,
-                                    ExpireHold.class)
+                                    ExpireHold.class,
+                                    ClaimIds.class,
+                                    AwaitFormat.class)
                                     .stream(),
                             Stream.of(Crossings.CHANNELS.<Wallets>command()))
                     .toList();
@@ -161,6 +169,16 @@ public final class WalletFeature implements ChannelFeature<Wallets> {
     @Override
     public int toldFrom() {
         return Crossings.FORMAT;
+    }
+
+    @Override
+    public List<String> webhookEvents() {
+        return BUSINESS_EVENTS;
+    }
+
+    @Override
+    public List<String> businessEvents() {
+        return BUSINESS_EVENTS;
     }
 
     @Override

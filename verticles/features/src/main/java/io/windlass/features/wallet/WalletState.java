@@ -2,6 +2,7 @@ package io.windlass.features.wallet;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.history.BusinessEvents;
 import io.windlass.features.wallet.history.EventData;
 import io.windlass.features.wallet.history.StandingHistory;
 import io.windlass.features.wallet.holds.GroupPart;
@@ -23,6 +24,7 @@ import io.windlass.features.wallet.saga.Sagas;
 import io.windlass.features.wallet.tcc.Branch;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.features.wallet.tcc.TccGroups;
+import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
 import io.windlass.kernel.table.RowType;
@@ -87,5 +89,10 @@ public final class WalletState extends Wallets {
     @Override
     public List<Notice> notices(WalletEvent event, Moment moment) {
         return EventData.notices(event, moment, this);
+    }
+
+    @Override
+    public List<BusinessEvent> businessEvents(WalletEvent event, Moment moment) {
+        return BusinessEvents.of(event, moment, this);
     }
 }

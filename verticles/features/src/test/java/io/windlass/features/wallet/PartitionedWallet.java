@@ -3,8 +3,11 @@ package io.windlass.features.wallet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.wallet.accounts.AccountCommand;
+import io.windlass.features.wallet.accounts.OpenAccount;
 import io.windlass.features.wallet.holds.GroupPart;
 import io.windlass.features.wallet.holds.HoldClaim;
+import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Mail;
@@ -21,6 +24,7 @@ import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.table.Tables;
@@ -37,8 +41,28 @@ public final class PartitionedWallet {
     static final int PARTITIONS = 4;
 
     private final WalletFeature feature = new WalletFeature();
-    private final CalledGroup<Wallets> group = CalledGroup.of(feature, PARTITIONS);
+    private final CalledGroup<Wallets> group;
+    private final int partitions;
+    private boolean writesDetails = true;
     private Optional<SharedTable> oldCatalog = Optional.empty();
+
+    public PartitionedWallet() {
+        this(PARTITIONS);
+    }
+
+    /** A wallet with another number of partitions, to compare it with. */
+    public PartitionedWallet(int partitions) {
+        this.partitions = partitions;
+        this.group = CalledGroup.of(feature, partitions);
+    }
+
+    /**
+     * Whether the edge works as in a cluster that writes format 3, or as 14b101a8 did: without
+     * claims.
+     */
+    public void writeDetails(boolean isNew) {
+        writesDetails = isNew;
+    }
 
     /** The id of the customer in a partition, from 1. */
     public static String in(int partition) {
@@ -174,7 +198,9 @@ public final class PartitionedWallet {
                         .findFirst()
                         .orElseThrow();
         SharedTable catalog = oldCatalog.orElseGet(at(1)::shared);
-        Request request = good(ReadRequest.read(0, catalog, found.fields(), raw));
+        Request request =
+                ((ReadRequest) good(ReadRequest.read(0, catalog, found.fields(), raw)))
+                        .inFormat(writesDetails ? 3 : 2);
         if (found.verb() instanceof Verb.Submit<Wallets> submit) {
             Answer answer = submit(good(submit.reader().read(request)));
             if (answer instanceof Answer.Accepted accepted) {
@@ -198,18 +224,26 @@ public final class PartitionedWallet {
     }
 
     private Answer submit(Verb.Intent<Wallets> wanted) {
-        Verb.Intent<Wallets> intent = wanted.in(PARTITIONS, 1);
-        int partition = 1 + intent.route().partition(PARTITIONS).orElseThrow();
-        if (intent.spread().isEmpty()) {
+        Verb.Intent<Wallets> intent = wanted.in(partitions, 1);
+        int partition = 1 + intent.route().partition(partitions).orElseThrow();
+        boolean isOfAccount =
+                intent.command() instanceof OpenAccount
+                        || intent.command() instanceof AccountCommand;
+        if (intent.spread().isEmpty() || partitions == 1 || !(isOfAccount || writesDetails)) {
             return submit(partition, intent.command());
         }
-        Plan.Step<Wallets> first = intent.spread().get().apply(1).begin(PARTITIONS);
+        Plan.Step<Wallets> first = intent.spread().get().apply(1).begin(partitions);
         return Plans.run(
                 first,
                 group,
                 routed -> {
-                    Answer answer = submit(routed);
-                    carryAll();
+                    Answer answer =
+                            routed.command() instanceof ClaimIds && !writesDetails
+                                    ? FormatFeature.TOO_NEW
+                                    : submit(routed);
+                    if (isOfAccount) {
+                        carryAll();
+                    }
                     return answer;
                 });
     }
@@ -247,7 +281,7 @@ public final class PartitionedWallet {
      */
     public void carryAll(Integer... away) {
         List<Integer> there =
-                IntStream.rangeClosed(1, PARTITIONS)
+                IntStream.rangeClosed(1, partitions)
                         .boxed()
                         .filter(one -> !List.of(away).contains(one))
                         .toList();

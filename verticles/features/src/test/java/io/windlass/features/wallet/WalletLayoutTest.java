@@ -14,8 +14,11 @@ import io.windlass.features.wallet.holds.HoldSamples;
 import io.windlass.features.wallet.ledger.AccountKind;
 import io.windlass.features.wallet.ledger.AccountState;
 import io.windlass.features.wallet.ledger.Balances;
+import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Direction;
+import io.windlass.features.wallet.ledger.IdClaim;
+import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Skips;
 import io.windlass.features.wallet.ledger.Touched;
@@ -116,6 +119,7 @@ class WalletLayoutTest {
         AccountChange change = new AccountChange(0x21, 0x22, 0x23, after, LINKS.named(2));
         Metadata metadata = new Metadata(new TreeMap<>(Map.of("team", "red", "a", "b")));
         Map<String, Event<Wallets>> samples = new LinkedHashMap<>();
+
         samples.put(
                 "AccountOpened",
                 new AccountEvent.AccountOpened(
@@ -165,6 +169,15 @@ class WalletLayoutTest {
         samples.putAll(crossings());
         samples.putAll(orders());
         samples.putAll(HoldSamples.all());
+        samples.putAll(withDetails());
+        return samples;
+    }
+
+    /** Events of format 3. */
+    private static Map<String, Event<Wallets>> withDetails() {
+        Map<String, Event<Wallets>> samples = new LinkedHashMap<>(HoldSamples.withDetails());
+        IdClaim claim = new IdClaim(new Id128(1, 2), UUID.value(), new Id128(3, 4), 5);
+        samples.put("IdsClaimed", new IdsClaimed(new ClaimIds(List.of(claim))));
         return samples;
     }
 

@@ -32,4 +32,9 @@ public interface Request {
     default int number(Field<Long> field, int usual) {
         return find(field).map(Math::toIntExact).orElse(usual);
     }
+
+    /** Whether every node reads {@code format}, so that a command may use its layouts. */
+    default boolean writes(int format) {
+        return true;
+    }
 }

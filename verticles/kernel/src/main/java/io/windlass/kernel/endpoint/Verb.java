@@ -172,7 +172,8 @@ public sealed interface Verb<S> {
             }
             Places places =
                     id -> first + Route.of(route.tenant(), id).partition(partitions).orElseThrow();
-            return new Intent<>(route.deciding(), across.get().apply(places));
+            return new Intent<>(
+                    route.deciding(), across.get().apply(places), Optional.empty(), spread);
         }
     }
 
@@ -203,6 +204,11 @@ public sealed interface Verb<S> {
          */
         default boolean isJoined() {
             return false;
+        }
+
+        /** Whether this round needs the partition at {@code index}; a joined round asks all. */
+        default boolean asks(int index, int partitions) {
+            return true;
         }
 
         /**

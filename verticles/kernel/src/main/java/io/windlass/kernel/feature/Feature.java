@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  *
  * @param <S> the state of one partition
  */
-public interface Feature<S> extends FeatureApi<S> {
+public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
     /** The partition group it lives in, for example {@code money}. */
     String group();
 
@@ -72,6 +72,11 @@ public interface Feature<S> extends FeatureApi<S> {
      */
     default int toldFrom() {
         return 0;
+    }
+
+    /** The names of its business events, see {@link Event#businessEvents}. */
+    default List<String> businessEvents() {
+        return List.of();
     }
 
     /** The commands that initialize a partition, given its decided state; often none. */

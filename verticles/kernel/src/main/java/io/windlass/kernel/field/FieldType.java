@@ -19,6 +19,9 @@ public interface FieldType<T> {
     /** The error code of a field that no more specific code fits. */
     String INVALID_FIELD = "invalid-field";
 
+    /** The error code of a member or parameter that its object or endpoint does not have. */
+    String UNKNOWN_FIELD = "unknown-field";
+
     /** Reads a raw value of the field {@code name}. */
     Read<T> read(String name, Object raw);
 

@@ -157,6 +157,7 @@ final class Decider {
             return false;
         }
         event.evolve(state, moment);
+        builder.countBusiness(event, state, moment);
         run.logged(index, event, moment);
         return true;
     }
@@ -240,6 +241,9 @@ final class Decider {
         }
         Event<S> last = events.get(events.size() - 1);
         try {
+            for (Event<S> event : events) {
+                builder.countBusiness(event, state, moment);
+            }
             Answer answer = last.answer(state, moment);
             builder.promise(new Settled<>(outcomes, waiting, last, answer, moment));
         } catch (RuntimeException | Error e) {

@@ -3,6 +3,7 @@ package io.windlass.kernel.partition;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
@@ -70,6 +71,10 @@ final class EventCodec {
         /** The notices of the event for external systems. */
         List<Notice> notices(Moment moment) {
             return event.notices(hosted.committed(), moment);
+        }
+
+        List<BusinessEvent> businessEvents(Moment moment) {
+            return event.businessEvents(hosted.committed(), moment);
         }
 
         /** Applies it to the committed rows. */

@@ -4,6 +4,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -32,29 +33,42 @@ public final class EventFeed {
      * Expired events are skipped. So is an event that a bug makes unreadable, which is reported to
      * the observer.
      */
-    public void behind(long sequence, Consumer<Batch> receiver) {
+    public void behind(long sequence, boolean isBusiness, Consumer<Batch> receiver) {
         Consumer<Batch> safe = callbacks.safe(receiver);
         long next = Math.max(sequence + 1, lookup.oldest());
         lookup.readOn(
                 next,
-                events -> safe.accept(batch(events)),
+                events -> safe.accept(batch(events, isBusiness)),
                 () -> safe.accept(new Batch(List.of(), next)));
     }
 
-    private Batch batch(List<EventReader.Dated> events) {
+    private Batch batch(List<EventReader.Dated> events, boolean isBusiness) {
         List<EventSink.Told> all = new ArrayList<>();
         for (EventReader.Dated found : events) {
-            Moment moment = found.moment(partition);
-            for (Notice notice : notices(found.event(), moment)) {
-                all.add(new EventSink.Told(found.event().name(), moment, notice));
-            }
+            all.addAll(told(found.event(), found.moment(partition), isBusiness));
         }
         return new Batch(all, events.get(events.size() - 1).sequence());
     }
 
-    private List<Notice> notices(EventCodec.Found<?> found, Moment moment) {
+    private List<EventSink.Told> told(
+            EventCodec.Found<?> found, Moment moment, boolean isBusiness) {
         try {
-            return found.notices(moment);
+            return isBusiness
+                    ? found.businessEvents(moment).stream()
+                            .map(
+                                    one ->
+                                            new EventSink.Told(
+                                                    one.name(),
+                                                    moment,
+                                                    new Notice(
+                                                            one.tenant(),
+                                                            one.subjects().get(0),
+                                                            one.data(),
+                                                            Optional.empty())))
+                            .toList()
+                    : found.notices(moment).stream()
+                            .map(notice -> new EventSink.Told(found.name(), moment, notice))
+                            .toList();
         } catch (RuntimeException | Error e) {
             callbacks.observer().requestFailed(e);
             return List.of();

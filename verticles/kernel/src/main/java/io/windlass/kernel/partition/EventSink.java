@@ -18,6 +18,19 @@ public interface EventSink {
     /** The number under which its position is kept, from 1; never reused. */
     int number();
 
+    /** Whether it takes the business events, under their own names, in place of the notices. */
+    default boolean takesBusinessEvents() {
+        return false;
+    }
+
+    /**
+     * Whether nobody wanted anything when it was last asked what it has {@link #reached}. The
+     * events before that question are passed over unread. Any thread.
+     */
+    default boolean isIdle() {
+        return false;
+    }
+
     /**
      * Reports the sink's own position in a partition, which may be behind {@code noted} if it lost
      * data. May be called on any thread.

@@ -120,6 +120,11 @@ final class FrameBuilder {
                         + " are possible: send it in parts");
     }
 
+    /** Counts the business events of an event that was added and applied. */
+    <S> void countBusiness(Event<S> event, S state, Moment moment) {
+        event.countBusinessEvents(state, moment, types);
+    }
+
     void promise(Promise promise) {
         promises.add(promise);
     }

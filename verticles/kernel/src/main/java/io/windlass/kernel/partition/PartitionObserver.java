@@ -89,6 +89,9 @@ public interface PartitionObserver {
     /** Reports a frame's event count for one {@code type}, before {@link #committed}. */
     default void counted(int type, int events) {}
 
+    /** Business events of one name have committed. */
+    default void counted(String businessEvent, int count) {}
+
     /** A frame of {@code events} events has committed, {@code nanos} after it was decided. */
     void committed(int events, long nanos);
 

@@ -14,4 +14,9 @@ public interface Published {
 
     /** The newest shared table of a type that a partition has published. */
     <T extends SharedTable> T shared(Class<T> type);
+
+    /** Whether the cluster writes {@code format} or a newer one. */
+    default boolean writes(int format) {
+        return true;
+    }
 }

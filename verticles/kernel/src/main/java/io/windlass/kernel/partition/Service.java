@@ -35,6 +35,19 @@ public interface Service extends Published {
             Consumer<List<Reply>> onReplies);
 
     /**
+     * Like {@link #callAll}. Returns false if the commands wait for other steps first, so that
+     * those of a later call could overtake them.
+     */
+    default <S> boolean callAllAtOnce(
+            Feature<S> feature,
+            Verb.Submit<S> verb,
+            List<Read<Request>> requests,
+            Consumer<List<Reply>> onReplies) {
+        callAll(feature, verb, requests, onReplies);
+        return true;
+    }
+
+    /**
      * Submits packed commands: one message to each partition, one back. Also called from a worker
      * of the loop.
      *

@@ -65,6 +65,11 @@ public final class RecordRequest<R> {
                 .findFirst();
     }
 
+    /** Whether {@code request} has the field {@code name}, if only as {@code null}. */
+    public boolean names(Request request, String name) {
+        return request.find(fields.get(name)).isPresent();
+    }
+
     /** Builds the record from {@code request}. */
     public R read(Request request) {
         return type.cast(

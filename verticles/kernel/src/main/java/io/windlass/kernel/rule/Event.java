@@ -3,6 +3,7 @@ package io.windlass.kernel.rule;
 import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Answer;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A fact: what has happened, with the command that caused it. Immutable, deterministic, versioned.
@@ -33,6 +34,16 @@ public interface Event<S> {
     /** The notices for external systems, from the event and rows that never change; often none. */
     default List<Notice> notices(S committed, Moment moment) {
         return List.of();
+    }
+
+    /** The business events that this event stands for, from it and rows that never change. */
+    default List<BusinessEvent> businessEvents(S state, Moment moment) {
+        return List.of();
+    }
+
+    /** Passes on the name of each business event. Frequent events do that without building them. */
+    default void countBusinessEvents(S state, Moment moment, Consumer<String> counter) {
+        businessEvents(state, moment).forEach(event -> counter.accept(event.name()));
     }
 
     /** The command that caused this event, as it was decided on the state before it. */

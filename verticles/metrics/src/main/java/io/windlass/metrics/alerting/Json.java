@@ -7,8 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Records and trees as JSON and YAML. */
@@ -49,6 +53,38 @@ final class Json {
             throw AlertingException.invalid("the body cannot be read: " + words(malformed));
         }
         throw AlertingException.invalid("the body is empty");
+    }
+
+    /**
+     * Refuses a member of {@code object}, at any depth, that the record {@code type} does not have.
+     */
+    static void checkMembers(JsonNode object, Class<?> type) {
+        try {
+            MAPPER.readerFor(type)
+                    .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .readValue(object);
+        } catch (UnrecognizedPropertyException unknown) {
+            throw unknown(unknown.getPropertyName(), unknown.getKnownPropertyIds());
+        } catch (IOException malformed) {
+            throw AlertingException.invalid(
+                    "the body cannot be read: "
+                            + malformed.getMessage().lines().findFirst().orElse(""));
+        }
+    }
+
+    /** Refuses a member of {@code object} that is not among {@code known}. */
+    static void checkMembers(JsonNode object, List<String> known) {
+        object.fieldNames()
+                .forEachRemaining(
+                        name -> {
+                            if (!known.contains(name)) {
+                                throw unknown(name, known);
+                            }
+                        });
+    }
+
+    private static AlertingException unknown(String name, Collection<?> known) {
+        return AlertingException.invalid("there is no field " + name + " here, only " + known);
     }
 
     /** A tree from JSON or YAML, of which JSON is a part. */

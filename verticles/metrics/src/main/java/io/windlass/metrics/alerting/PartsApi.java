@@ -58,7 +58,13 @@ public final class PartsApi {
 
     private AlertResponse put(AlertRequest query, Kind kind, Function<String, Object> parser) {
         checkName(query.name());
-        Object part = parser.apply(Json.write(Json.tree(query.body())));
+        // The name is in the path, and what was read from the list of parts has it too.
+        ObjectNode body = (ObjectNode) Json.tree(query.body());
+        if (body.path("name").asText("").equals(query.name())) {
+            body.remove("name");
+        }
+        Object part = parser.apply(Json.write(body));
+        Json.checkMembers(body, part.getClass());
         String text = Json.write(part);
         checkSize(text);
         entries.change(query.tenant(), new Change(kind, query.name(), text));

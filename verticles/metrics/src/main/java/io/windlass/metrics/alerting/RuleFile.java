@@ -22,6 +22,9 @@ final class RuleFile {
     private static final Set<String> RULE_MEMBERS =
             Set.of("alert", "record", "expr", "for", "keep_firing_for", "labels", "annotations");
 
+    private static final List<String> GROUP_MEMBERS =
+            List.of("name", "interval", "query_offset", "limit", "labels", "rules");
+
     private final String file;
     private final boolean checksTemplates;
 
@@ -42,6 +45,10 @@ final class RuleFile {
         if (!tree.has("groups") && tree.path("rules").isEmpty()) {
             throw AlertingException.invalid("the body has no rules and no groups");
         }
+        if (tree.has("groups")) {
+            Json.checkMembers(tree, List.of("groups"));
+        }
+        nodes(tree).forEach(group -> Json.checkMembers(group, GROUP_MEMBERS));
         nodes(tree).forEach(group -> groups.add(reader.group(group)));
         Set<String> names = new HashSet<>();
         for (RuleGroup group : groups) {

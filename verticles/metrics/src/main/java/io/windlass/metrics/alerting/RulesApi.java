@@ -116,6 +116,7 @@ public final class RulesApi {
     /** Tells when a rule would have fired. */
     public AlertResponse backtest(AlertRequest query) {
         JsonNode wish = Json.tree(query.body());
+        Json.checkMembers(wish, List.of("rule", "from", "to"));
         Rule rule = RuleFile.rule("rule", wish.path("rule"));
         if (rule.recording()) {
             throw AlertingException.invalid("rule: only rules with 'alert' fire");

@@ -142,7 +142,7 @@ public final class MetricsHandlers {
         get(path("GET /v1/scrapes", "Lists the scrape jobs"), own(scrape::all));
         get(path("GET " + one, "Reads a scrape job"), own(scrape::get));
         operate(
-                path("PUT " + one, "Creates or updates a scrape job").takes(DescribedPath.JSON),
+                path("PUT " + one, "Creates or replaces a scrape job").takes(DescribedPath.JSON),
                 own(scrape::put));
         operate(
                 path("DELETE " + one, "Deletes a scrape job").answers(DONE, ""),

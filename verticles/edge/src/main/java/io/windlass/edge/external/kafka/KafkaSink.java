@@ -36,6 +36,7 @@ public final class KafkaSink implements EventSink {
     private final Vertx vertx;
     private final WorkerExecutor worker;
     private final KafkaSettings settings;
+    private final boolean isBusiness;
 
     /** The current producer, or null. */
     private final AtomicReference<Producer<String, String>> producer = new AtomicReference<>();
@@ -46,7 +47,8 @@ public final class KafkaSink implements EventSink {
                     "Kafka is reachable again");
     private volatile boolean isStopped;
 
-    private KafkaSink(Vertx vertx, KafkaSettings settings) {
+    private KafkaSink(Vertx vertx, KafkaSettings settings, boolean isBusiness) {
+        this.isBusiness = isBusiness;
         this.vertx = vertx;
         this.worker = vertx.createSharedWorkerExecutor("kafka-" + settings.topic(), 1);
         this.settings = settings;
@@ -54,14 +56,24 @@ public final class KafkaSink implements EventSink {
 
     /** Begins to connect. */
     public static KafkaSink start(Vertx vertx, KafkaSettings settings) {
-        KafkaSink sink = new KafkaSink(vertx, settings);
+        return start(vertx, settings, false);
+    }
+
+    /** Begins to connect a sink of notices or of business events. */
+    public static KafkaSink start(Vertx vertx, KafkaSettings settings, boolean isBusiness) {
+        KafkaSink sink = new KafkaSink(vertx, settings, isBusiness);
         sink.connect();
         return sink;
     }
 
     @Override
     public int number() {
-        return 1;
+        return isBusiness ? 4 : 1;
+    }
+
+    @Override
+    public boolean takesBusinessEvents() {
+        return isBusiness;
     }
 
     @Override

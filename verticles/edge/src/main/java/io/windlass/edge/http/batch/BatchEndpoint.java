@@ -62,8 +62,9 @@ record BatchEndpoint<S>(
         return why.isPresent() ? new Read.Bad<>(why.get()) : Read.good(batch);
     }
 
-    void call(List<BatchItem> items, Consumer<List<Reply>> onReplies) {
+    /** Returns false if the items of a later call could overtake these. */
+    boolean call(List<BatchItem> items, Consumer<List<Reply>> onReplies) {
         List<Read<Request>> reads = items.stream().map(BatchItem::read).toList();
-        service.callAll(feature, verb.submit(), reads, onReplies);
+        return service.callAllAtOnce(feature, verb.submit(), reads, onReplies);
     }
 }

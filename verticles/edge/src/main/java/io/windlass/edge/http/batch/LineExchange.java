@@ -51,6 +51,11 @@ final class LineExchange implements LineSplitter.Receiver {
     private final long startNanos;
     private final LineSplitter lines;
     private final ArrayDeque<Part> open = new ArrayDeque<>();
+
+    /** The parts that wait for the results of one that they could overtake. */
+    private final ArrayDeque<Part> unsent = new ArrayDeque<>();
+
+    private Optional<Part> delayed = Optional.empty();
     private List<BatchItem> gathered = new ArrayList<>();
     private int paidLines = 1; // admission has charged for the first line
     private int lineCount;
@@ -187,12 +192,23 @@ final class LineExchange implements LineSplitter.Receiver {
         linesInFlight += part.items.size();
         context.caller().quota().owe(part.items.size() - paidLines);
         paidLines = 0;
-        batch.call(
-                part.items,
-                replies -> {
-                    part.replies = Optional.of(replies);
-                    write();
-                });
+        unsent.add(part);
+        send();
+    }
+
+    private void send() {
+        while (!unsent.isEmpty() && delayed.filter(part -> part.replies.isEmpty()).isEmpty()) {
+            Part part = unsent.remove();
+            boolean isSent =
+                    batch.call(
+                            part.items,
+                            replies -> {
+                                part.replies = Optional.of(replies);
+                                send();
+                                write();
+                            });
+            delayed = isSent ? Optional.empty() : Optional.of(part);
+        }
     }
 
     /** Writes the available results in line order. */

@@ -23,6 +23,9 @@ final class Exporter {
     /** The number of idle polls after which the sink's position is checked again. */
     private static final int IDLE_LOOKS = 10;
 
+    /** The pause between two questions to a sink that wants nothing. */
+    private static final long IDLE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
     private static final long UNKNOWN = -1;
 
     private final EventSink sink;
@@ -77,9 +80,16 @@ final class Exporter {
         }
         if (taken == UNKNOWN) {
             ask(partition, partition.committed(ExportFeature.ONLY).reached(sink.number()));
+        } else if (sink.isIdle()) {
+            if (taken < partition.committed().sequence()) {
+                isBusy = true;
+                loop.schedule(() -> ask(partition, taken), IDLE_PAUSE_NANOS);
+            }
         } else if (taken < partition.committed().sequence()) {
             isBusy = true;
-            partition.events().behind(taken, batch -> send(partition, batch));
+            partition
+                    .events()
+                    .behind(taken, sink.takesBusinessEvents(), batch -> send(partition, batch));
         } else if (isBehind) {
             isBehind = false;
             sink.caughtUp(partition.committed().partition());
@@ -93,13 +103,14 @@ final class Exporter {
     private void ask(Partition partition, long noted) {
         isBusy = true;
         isBehind = true;
+        long newest = partition.committed().sequence();
         sink.reached(
                 partition.committed().partition(),
                 noted,
                 known ->
                         loop.execute(
                                 () -> {
-                                    taken = known;
+                                    taken = sink.isIdle() ? newest : known;
                                     next(partition);
                                 }));
     }

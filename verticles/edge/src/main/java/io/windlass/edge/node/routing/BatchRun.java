@@ -3,6 +3,7 @@ package io.windlass.edge.node.routing;
 import io.windlass.base.check.Invariant;
 import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
@@ -10,8 +11,14 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Executes a batch of commands with one request and one reply message per partition.
@@ -20,8 +27,67 @@ import java.util.function.Consumer;
  * @param partitions the partitions of its group
  */
 record BatchRun<S>(Feature<S> feature, List<PartitionVerticle> partitions, Forwarding forwarding) {
-    /** Submits the commands; {@code onReplies} is called on the caller's loop. */
+    /** The items that have a plan, by index. Plans run only in a group of several partitions. */
+    static <S> SortedMap<Integer, Verb.Intent<S>> planned(
+            List<Read<Verb.Intent<S>>> intents, int partitions) {
+        SortedMap<Integer, Verb.Intent<S>> planned = new TreeMap<>();
+        for (int i = 0; i < intents.size() && partitions > 1; i++) {
+            if (intents.get(i) instanceof Read.Good<Verb.Intent<S>> good
+                    && good.value().spread().isPresent()) {
+                planned.put(i, good.value());
+            }
+        }
+        return planned;
+    }
+
+    /** Runs the feature's steps for the items that have a plan, then submits all that are left. */
     void start(
+            List<Read<Verb.Intent<S>>> intents,
+            Submissions submissions,
+            Mailbox<Runnable> home,
+            Consumer<List<Reply>> onReplies) {
+        SortedMap<Integer, Verb.Intent<S>> planned = planned(intents, partitions.size());
+        if (planned.isEmpty()) {
+            submit(intents, home, onReplies);
+            return;
+        }
+        Map<Integer, Reply> refused = new HashMap<>();
+        Plan<S> plan =
+                feature.beforeBatch(
+                        planned,
+                        partitions.get(0).settings().number(),
+                        (answer, item) -> refused.put(item, Reply.of(answer)));
+        Consumer<List<Reply>> merge =
+                replies -> {
+                    Iterator<Reply> rest = replies.iterator();
+                    onReplies.accept(
+                            IntStream.range(0, intents.size())
+                                    .mapToObj(
+                                            i ->
+                                                    refused.containsKey(i)
+                                                            ? refused.get(i)
+                                                            : rest.next())
+                                    .toList());
+                };
+        Consumer<Reply> then =
+                reply -> {
+                    if (reply.isAccepted()) {
+                        submit(
+                                IntStream.range(0, intents.size())
+                                        .filter(i -> !refused.containsKey(i))
+                                        .mapToObj(intents::get)
+                                        .toList(),
+                                home,
+                                merge);
+                    } else {
+                        onReplies.accept(NodeReplies.repeated(intents.size(), reply));
+                    }
+                };
+        home.put(() -> submissions.run(feature, plan, then));
+    }
+
+    /** Submits the commands; {@code onReplies} is called on the caller's loop. */
+    private void submit(
             List<Read<Verb.Intent<S>>> intents,
             Mailbox<Runnable> home,
             Consumer<List<Reply>> onReplies) {

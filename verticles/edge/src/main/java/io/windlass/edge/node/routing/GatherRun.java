@@ -8,9 +8,10 @@ import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Position;
 import io.windlass.kernel.partition.Reply;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Asks one partition after the other, in rounds, until there is an answer. */
 final class GatherRun<S> {
@@ -19,7 +20,8 @@ final class GatherRun<S> {
     private final Verb.Gathering<S> gathering;
     private final Freshness freshness;
     private final ReplyWay<Reply> onReply;
-    private List<Position> seen = new ArrayList<>();
+    private final SortedMap<Integer, Position> seen = new TreeMap<>();
+    private int index;
 
     /**
      * @param partitions the partitions of the feature's group, in order
@@ -43,13 +45,16 @@ final class GatherRun<S> {
     }
 
     private void askNext() {
-        if (seen.size() == partitions.size()) {
+        while (index < partitions.size() && !gathering.asks(index, partitions.size())) {
+            index++;
+        }
+        if (index == partitions.size()) {
             endRound();
             return;
         }
         boolean isSent =
                 partitions
-                        .get(seen.size())
+                        .get(index)
                         .read(
                                 freshness,
                                 here ->
@@ -62,7 +67,7 @@ final class GatherRun<S> {
     }
 
     private void ask(Partition rows) {
-        rows.ask(feature, gathering.question(seen.size()), this::answered);
+        rows.ask(feature, gathering.question(index), this::answered);
     }
 
     private void answered(Reply reply) {
@@ -71,7 +76,8 @@ final class GatherRun<S> {
 
     private void told(Reply reply) {
         if (reply.isAccepted()) {
-            seen.addAll(reply.positions());
+            reply.positions().forEach(at -> seen.put(at.partition(), at));
+            index++;
             askNext();
         } else {
             onReply.accept(reply);
@@ -81,9 +87,9 @@ final class GatherRun<S> {
     private void endRound() {
         Optional<Answer> answer = gathering.answer();
         if (answer.isPresent()) {
-            onReply.accept(new Reply(answer.get(), seen, false));
+            onReply.accept(new Reply(answer.get(), List.copyOf(seen.values()), false));
         } else {
-            seen = new ArrayList<>();
+            index = 0;
             askNext();
         }
     }

@@ -108,6 +108,11 @@ public final class NodeService implements Service, RunService {
         return forwarding.format();
     }
 
+    @Override
+    public boolean writes(int format) {
+        return format().inUse() >= format;
+    }
+
     /**
      * Raises all partitions to an event format that every node can read.
      *
@@ -189,19 +194,29 @@ public final class NodeService implements Service, RunService {
             Verb.Submit<S> verb,
             List<Read<Request>> requests,
             Consumer<List<Reply>> onReplies) {
+        callAllAtOnce(feature, verb, requests, onReplies);
+    }
+
+    @Override
+    public <S> boolean callAllAtOnce(
+            Feature<S> feature,
+            Verb.Submit<S> verb,
+            List<Read<Request>> requests,
+            Consumer<List<Reply>> onReplies) {
         Runnable again = () -> callAll(feature, verb, requests, onReplies);
         if (isEarly(feature, again, requests.size(), onReplies)) {
-            return;
+            return false;
         }
         ReplyWay<List<Reply>> way = way(requests.size(), onReplies);
+        boolean[] isAtOnce = {true};
         way.attempt(
-                () ->
-                        submitAll(
-                                feature,
-                                requests.stream()
-                                        .map(read -> read.then(verb.reader()::read))
-                                        .toList(),
-                                way));
+                () -> {
+                    List<Read<Verb.Intent<S>>> intents =
+                            requests.stream().map(read -> read.then(verb.reader()::read)).toList();
+                    isAtOnce[0] = BatchRun.planned(intents, groups.of(feature).size()).isEmpty();
+                    submitAll(feature, intents, way);
+                });
+        return isAtOnce[0];
     }
 
     @Override
@@ -230,7 +245,7 @@ public final class NodeService implements Service, RunService {
         way.attempt(
                 () ->
                         new BatchRun<>(feature, groups.of(feature), forwarding)
-                                .start(intents, home, way));
+                                .start(intents, submissions(), home, way));
     }
 
     /** Returns the reply path for a batch of {@code count} requests. */
@@ -300,7 +315,7 @@ public final class NodeService implements Service, RunService {
         HostedGroup group = groups.home(feature);
         Runnable start =
                 () ->
-                        new PackedCall<>(feature, packed, group.partitions(), forwarding)
+                        new PackedCall<>(feature, packed, submissions())
                                 .start(
                                         home,
                                         () -> {

@@ -3,10 +3,14 @@ package io.windlass.edge.node.routing;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.PlannedCommands;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.partition.Reply;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Executes packed commands with one request and one completion message per partition. */
 final class PackedCall<S> {
@@ -14,20 +18,35 @@ final class PackedCall<S> {
     private final PackedCommands<S> packed;
     private final List<PartitionVerticle> partitions;
     private final Forwarding forwarding;
+    private final Submissions submissions;
 
-    PackedCall(
-            Feature<S> feature,
-            PackedCommands<S> packed,
-            List<PartitionVerticle> partitions,
-            Forwarding forwarding) {
+    PackedCall(Feature<S> feature, PackedCommands<S> packed, Submissions submissions) {
         this.feature = feature;
         this.packed = packed;
-        this.partitions = partitions;
-        this.forwarding = forwarding;
+        this.partitions = submissions.groups().of(feature);
+        this.forwarding = submissions.forwarding();
+        this.submissions = submissions;
     }
 
     /** Sends the commands; {@code onDone} runs on {@code home}, the caller's mailbox. */
     void start(Mailbox<Runnable> home, Runnable onDone) {
+        Optional<Plan<S>> before = before();
+        if (before.isEmpty()) {
+            route(home, onDone);
+            return;
+        }
+        Consumer<Reply> then =
+                reply -> {
+                    if (reply.isAccepted()) {
+                        route(home, onDone);
+                    } else {
+                        refuse(packed, reply, onDone);
+                    }
+                };
+        home.put(() -> submissions.run(feature, before.get(), then));
+    }
+
+    private void route(Mailbox<Runnable> home, Runnable onDone) {
         IndexesByPartition shares;
         try {
             shares = split();
@@ -79,5 +98,13 @@ final class PackedCall<S> {
             }
         }
         return shares;
+    }
+
+    @SuppressWarnings("unchecked") // The commands of a feature plan for its own state.
+    private Optional<Plan<S>> before() {
+        return partitions.size() > 1 && packed instanceof PlannedCommands<?> planned
+                ? ((PlannedCommands<S>) planned)
+                        .before(partitions.size(), partitions.get(0).settings().number())
+                : Optional.empty();
     }
 }

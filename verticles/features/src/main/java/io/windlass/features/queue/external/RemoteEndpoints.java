@@ -15,6 +15,7 @@ import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.ListTopics;
 import io.windlass.features.queue.topics.PutTopic;
+import io.windlass.features.queue.topics.TopicChange;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
@@ -73,7 +74,7 @@ public final class RemoteEndpoints {
     private Endpoint<Topics> replacement() {
         String path = embedded.path();
         return switch (embedded.method() + " " + path.substring(path.lastIndexOf('/') + 1)) {
-            case "PUT {topic}" -> runs(PutTopic.class, (in, put) -> in.topics().put(put));
+            case "PUT {topic}" -> change();
             case "GET {topic}" -> runs(Topic.Id.class, (in, id) -> in.topics().show(id));
             case "DELETE {topic}" -> runs(Topic.Id.class, (in, id) -> in.topics().remove(id));
             case "GET topics" -> runs(ListTopics.class, (in, list) -> in.topics().list(list));
@@ -106,6 +107,16 @@ public final class RemoteEndpoints {
 
     private <R> Endpoint<Topics> runs(Class<R> type, BiFunction<Backend, R, Step<Topics>> first) {
         RecordRequest<R> form = form(type);
+        return runs(form, (in, request) -> first.apply(in, form.read(request)));
+    }
+
+    private Endpoint<Topics> change() {
+        RecordRequest<PutTopic> form = form(PutTopic.class);
+        return runs(form, (in, request) -> in.topics().put(TopicChange.of(form, request)));
+    }
+
+    private Endpoint<Topics> runs(
+            RecordRequest<?> form, BiFunction<Backend, Request, Step<Topics>> first) {
         Verb.Single<Topics> verb = (Verb.Single<Topics>) embedded.verb();
         Verb.Reader<Plan<Topics>> reader =
                 mirrored(
@@ -114,7 +125,7 @@ public final class RemoteEndpoints {
                                     Logs logs = new Logs(MIRROR_TENANT, count);
                                     return first.apply(
                                             new Backend(remote, logs, request.timeNanos()),
-                                            form.read(request));
+                                            request);
                                 });
         return with(form, new Verb.Run<>(verb.result(), verb.successes(), reader));
     }

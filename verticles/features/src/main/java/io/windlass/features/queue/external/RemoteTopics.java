@@ -8,6 +8,7 @@ import io.windlass.features.queue.topics.ListTopics;
 import io.windlass.features.queue.topics.PutTopic;
 import io.windlass.features.queue.topics.RemoveTopic;
 import io.windlass.features.queue.topics.ShowPartitions;
+import io.windlass.features.queue.topics.TopicChange;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
@@ -31,11 +32,16 @@ import java.util.function.Supplier;
  * messages, which holds {@code max_deliveries} and to which the progress of groups refers.
  */
 record RemoteTopics(Remote remote, Logs logs) {
-    Step<Topics> put(PutTopic wanted) {
-        String name = wanted.id().topic();
+    Step<Topics> put(TopicChange change) {
+        String name = change.wanted().id().topic();
         return remote.call(
                 kafka -> {
                     int before = kafka.partitions(name);
+                    PutTopic wanted =
+                            change.over(
+                                    kafka.describe(List.of(name)).stream()
+                                            .findFirst()
+                                            .map(RemoteTopics::retention));
                     int partitions = wanted.partitions().orElse(Math.max(1, before));
                     if (partitions < before) {
                         return new Plan.Done<>(PutTopic.cannotShrink(before));

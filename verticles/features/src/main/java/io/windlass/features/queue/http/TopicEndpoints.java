@@ -5,7 +5,6 @@ import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
 import static io.windlass.kernel.record.RecordEndpoint.delete;
 import static io.windlass.kernel.record.RecordEndpoint.get;
-import static io.windlass.kernel.record.RecordEndpoint.put;
 
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
@@ -15,6 +14,7 @@ import io.windlass.features.queue.topics.RemoveTopic;
 import io.windlass.features.queue.topics.Sent;
 import io.windlass.features.queue.topics.ShowPartitions;
 import io.windlass.features.queue.topics.ShowTopic;
+import io.windlass.features.queue.topics.TopicChange;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
@@ -37,8 +37,7 @@ public final class TopicEndpoints {
 
     public static List<Endpoint<Topics>> all(Unpacker unpacker) {
         return List.of(
-                put(801, TOPIC, OPERATE, "Creates a topic or changes its configuration")
-                        .submits(PutTopic.class, Topic.class, Success.DONE, Success.CREATED),
+                change(),
                 get(802, TOPIC, READ, "Describes a topic").asks(ShowTopic.class, Topic.class),
                 Endpoints.gathers(
                         get(803, ALL_PATH, READ, "Lists the topics"),
@@ -56,6 +55,22 @@ public final class TopicEndpoints {
                 send(),
                 read(unpacker),
                 live(unpacker));
+    }
+
+    private static Endpoint<Topics> change() {
+        RecordRequest<PutTopic> form = RecordRequest.of(PutTopic.class, Endpoint.Method.PUT, TOPIC);
+        return new Endpoint<>(
+                801,
+                Endpoint.Method.PUT,
+                TOPIC,
+                OPERATE,
+                "Creates a topic, or changes the settings that it names",
+                form.fields(),
+                Optional.empty(),
+                new Verb.Prepare<>(
+                        RecordEndpoint.result(Topic.class),
+                        List.of(Success.DONE, Success.CREATED),
+                        request -> Read.good(TopicChange.of(form, request).preparation())));
     }
 
     private static Endpoint<Topics> send() {

@@ -4,9 +4,10 @@ import io.windlass.features.wallet.history.BalancesQuery;
 import io.windlass.features.wallet.history.EventCursor;
 import io.windlass.features.wallet.history.EventCut;
 import io.windlass.features.wallet.history.EventPage;
-import io.windlass.features.wallet.history.EventRow;
+import io.windlass.features.wallet.history.EventSelection;
 import io.windlass.features.wallet.history.HistoryFields;
 import io.windlass.features.wallet.history.JournalEntry;
+import io.windlass.features.wallet.history.PastCut;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
@@ -14,7 +15,6 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 
 /** The endpoints that read through all partitions: events, the journal, many balances. */
 final class EventEndpoints {
@@ -26,7 +26,10 @@ final class EventEndpoints {
                             "/v1/balances/query",
                             Endpoint.Scope.READ,
                             "Reads the balances of many accounts at one moment",
-                            List.of(HistoryFields.ACCOUNT_IDS, HistoryFields.CUT),
+                            List.of(
+                                    HistoryFields.ACCOUNT_IDS,
+                                    HistoryFields.CUT,
+                                    HistoryFields.AT_TIME_MEMBER),
                             Optional.empty(),
                             new Verb.Ask<>(HistoryResults.BALANCES, EventEndpoints::balances)),
                     WalletEndpoints.get(
@@ -55,20 +58,18 @@ final class EventEndpoints {
     private static Read<BalancesQuery> balances(Request request) {
         List<String> positions = request.find(HistoryFields.CUT).orElse(List.of());
         return EventCut.read(HistoryFields.CUT.name(), positions)
+                .then(cut -> PastCut.of(request, cut, request.find(HistoryFields.AT_TIME_MEMBER)))
                 .then(
-                        cut ->
+                        past ->
                                 Read.good(
                                         new BalancesQuery(
                                                 request.tenant(),
                                                 request.get(HistoryFields.ACCOUNT_IDS),
-                                                cut)));
+                                                past)));
     }
 
     private static Read<EventPage> events(Request request) {
-        IntPredicate isSkipped =
-                request.find(HistoryFields.TYPES)
-                        .<IntPredicate>map(wanted -> type -> !wanted.contains(type))
-                        .orElse(type -> false);
+
         Optional<String> text = request.find(HistoryFields.FROM_CUT);
         Optional<EventCut> from =
                 text.isEmpty()
@@ -79,11 +80,9 @@ final class EventEndpoints {
                         request.tenant(),
                         EventCursor.of(request, new EventCursor(from, Optional.empty())),
                         HistoryFields.limit(request),
-                        new EventPage.Form(
-                                "events",
-                                request.find(HistoryFields.ACCOUNT),
-                                isSkipped,
-                                EventRow::of)));
+                        request.find(HistoryFields.TYPES)
+                                .orElse(EventSelection.LOGGED)
+                                .form(request.find(HistoryFields.ACCOUNT))));
     }
 
     private static Read<EventPage> journal(Request request) {

@@ -1,14 +1,14 @@
 package io.windlass.features.wallet.api;
 
-import io.windlass.features.wallet.holds.HoldGroup;
 import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.ledger.Amounts;
+import io.windlass.features.wallet.ledger.AwaitFormat;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -18,13 +18,11 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.CommandId;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The endpoint for atomic groups of transfers and steps of holds. */
 final class GroupEndpoint {
@@ -44,7 +42,12 @@ final class GroupEndpoint {
                     "/v1/transfers/group",
                     Endpoint.Scope.WRITE,
                     "Executes several transfers and hold operations atomically",
-                    List.of(WalletFields.GROUP_ID, LEGS, WalletFields.WAIT),
+                    List.of(
+                            WalletFields.GROUP_ID,
+                            LEGS,
+                            WalletFields.WAIT,
+                            WalletFields.DESCRIPTION,
+                            WalletFields.METADATA),
                     Optional.of(WalletFields.GROUP_ID),
                     new Verb.Submit<>(
                             WalletResults.GROUP,
@@ -79,24 +82,23 @@ final class GroupEndpoint {
                         "a hold of the first payer has the id of the group: use another hold_id");
             }
         }
-        return Read.good(intent(request, id, legs, isAwaited));
-    }
-
-    private static Verb.Intent<Wallets> intent(
-            Request request, CommandId id, List<HoldLeg> legs, boolean isAwaited) {
-        int tenant = request.tenant();
-        List<Route> routes = legs.stream().map(leg -> route(request, id, leg)).toList();
-        String[] ids =
-                routes.stream().flatMap(route -> route.ids().stream()).toArray(String[]::new);
-        Function<Verb.Places, Command<Wallets>> group;
-        if (legs.stream().allMatch(leg -> leg.op() == HoldLeg.Op.TRANSFER)) {
-            List<Transfer> transfers = legs.stream().map(leg -> leg.transfer(id, tenant)).toList();
-            group = places -> new GroupTransfer(legs(transfers, routes, places), isAwaited, false);
-        } else {
-            group = places -> new HoldGroup(id, tenant, placed(legs, routes, places), isAwaited);
+        Note note = Note.of(request);
+        if (note.hasText() && !note.hasDetails()) {
+            return Read.good(AwaitFormat.intent(request));
         }
-        return new Verb.Intent<>(
-                Route.of(tenant, ids), group.apply(any -> Leg.HERE), Optional.of(group));
+        legs.set(0, legs.get(0).with(note));
+        List<Route> routes = legs.stream().map(leg -> route(request, id, leg)).toList();
+        GroupIntent group = new GroupIntent(Catalog.of(request), id, routes, isAwaited);
+        return Read.good(
+                legs.stream().allMatch(leg -> leg.op() == HoldLeg.Op.TRANSFER)
+                        ? group.ofTransfers(
+                                legs.stream()
+                                        .map(
+                                                leg ->
+                                                        leg.transfer(id, request.tenant())
+                                                                .with(leg.note()))
+                                        .toList())
+                        : group.ofHoldLegs(legs));
     }
 
     /** A leg takes the route that it would take as a request of its own. */
@@ -141,32 +143,5 @@ final class GroupEndpoint {
         return wanted.op() == HoldLeg.Op.HOLD
                 ? new HoldLeg.Terms(hold, wanted.seconds(), "", false)
                 : new HoldLeg.Terms(hold, 0, wanted.text(WalletFields.PART), wanted.isFinal());
-    }
-
-    private static List<HoldLeg> placed(
-            List<HoldLeg> legs, List<Route> routes, Verb.Places places) {
-        List<HoldLeg> placed = new ArrayList<>();
-        for (HoldLeg leg : legs) {
-            List<String> ids = routes.get(leg.index()).ids();
-            placed.add(leg.in(places.of(ids.get(0)), places.of(ids.get(ids.size() - 1))));
-        }
-        return List.copyOf(placed);
-    }
-
-    /** Places each transfer by its route; the partition of the first one coordinates. */
-    private static List<Leg> legs(
-            List<Transfer> transfers, List<Route> routes, Verb.Places places) {
-        int here = places.of(routes.get(0).ids().get(0));
-        Verb.Places others = id -> places.of(id) == here ? Leg.HERE : places.of(id);
-        List<Leg> legs = new ArrayList<>();
-        for (int i = 0; i < transfers.size(); i++) {
-            List<String> ids = routes.get(i).ids();
-            legs.add(
-                    new Leg(
-                            transfers.get(i),
-                            others.of(ids.get(0)),
-                            others.of(ids.get(ids.size() - 1))));
-        }
-        return List.copyOf(legs);
     }
 }

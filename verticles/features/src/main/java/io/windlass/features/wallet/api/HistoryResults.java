@@ -2,6 +2,7 @@ package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.history.EventCut;
 import io.windlass.features.wallet.history.HistoryFields;
+import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Result.Member;
 import io.windlass.kernel.field.Shapes;
@@ -25,7 +26,10 @@ final class HistoryResults {
                     Member.of("counterparty", Shapes.text("bank")).orNull(),
                     WalletResults.amount("amount", "25.00"),
                     Member.of("direction", Shapes.words(List.of("credit", "debit"))),
-                    WalletResults.amount("balance_after", "25.00"));
+                    WalletResults.amount("balance_after", "25.00"),
+                    Member.of(WalletFields.DESCRIPTION),
+                    Member.of("leg", Shapes.whole(0, 0)),
+                    Member.of(WalletFields.VALUE_DATE).orNull());
 
     private static final Result BALANCE =
             Result.of(WalletResults.amount("balance", "0.00"), Member.of("at", Shapes.time()));
@@ -53,9 +57,20 @@ final class HistoryResults {
                     Member.of("balances", Shapes.list(WalletResults.BALANCE)),
                     Member.of(
                             "missing",
-                            new Result.Value(HistoryFields.ACCOUNT_IDS.type(), "[\"nobody\"]")));
+                            new Result.Value(HistoryFields.ACCOUNT_IDS.type(), "[\"nobody\"]")),
+                    Member.of(
+                            "in_transit",
+                            Shapes.list(
+                                    Result.of(
+                                            Member.of("account_id", Shapes.text("%transit")),
+                                            Member.of("currency", Shapes.text("USD")),
+                                            WalletResults.amount("posted", "-25.00")))));
 
-    private static final Member CUT = Member.of("cut", new Result.Value(EventCut.TEXT, "1:5,2:44"));
+    static final Result HOLDS =
+            Result.of(Member.of("holds", Shapes.list(WalletResults.HOLD)), NEXT);
+
+    private static final Member CUT =
+            Member.of("cut", new Result.Value(EventCut.INSIDE, "1:5,2:44"));
     private static final Member NEXT_CUTS =
             Member.of("next_cursor", new Result.Value(EventCut.BETWEEN, "1:5-1:9")).orNull();
 
@@ -72,11 +87,15 @@ final class HistoryResults {
                                                     Member.of(
                                                             "type",
                                                             Shapes.text(
-                                                                    "^[A-Za-z]+$", "Transferred")),
+                                                                    "^[A-Za-z.]+$",
+                                                                    "transfer.succeeded")),
                                                     Member.of("data", Shapes.members("{}"))))),
                             CUT,
                             NEXT_CUTS),
                     "application/x-ndjson");
+
+    static final Result TRANSFERS =
+            Result.of(Member.of("transfers", Shapes.list(WalletResults.MOVEMENT)), CUT, NEXT_CUTS);
 
     static final Result JOURNAL =
             new Result(

@@ -1,5 +1,7 @@
 package io.windlass.features.wallet.api;
 
+import io.windlass.features.wallet.history.HistoryFields;
+import io.windlass.features.wallet.history.HoldList;
 import io.windlass.features.wallet.holds.CaptureAcross;
 import io.windlass.features.wallet.holds.Hold;
 import io.windlass.features.wallet.holds.HoldAcross;
@@ -10,7 +12,9 @@ import io.windlass.features.wallet.holds.HoldEvent;
 import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.holds.LegsApplied;
 import io.windlass.features.wallet.holds.PlaceHold;
+import io.windlass.features.wallet.ledger.AwaitFormat;
 import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -58,6 +62,17 @@ final class HoldEndpoints {
                                     List.of(Answer.Success.CREATED, Answer.Success.PENDING),
                                     HoldEndpoints::place)),
                     WalletEndpoints.get(
+                            137,
+                            PATH,
+                            "Lists the open holds, of all accounts or of one payer",
+                            List.of(
+                                    HistoryFields.ACCOUNT,
+                                    HistoryFields.LIMIT,
+                                    HistoryFields.HOLDS_CURSOR),
+                            new Verb.Ask<>(
+                                    HistoryResults.HOLDS,
+                                    request -> Read.good(new HoldList(request)))),
+                    WalletEndpoints.get(
                             132,
                             ONE,
                             "Reads a hold",
@@ -74,7 +89,9 @@ final class HoldEndpoints {
                                     WalletFields.RECEIVER,
                                     WalletFields.PART,
                                     WalletFields.HOLD_STEP,
-                                    WalletFields.FINAL),
+                                    WalletFields.FINAL,
+                                    WalletFields.DESCRIPTION,
+                                    WalletFields.METADATA),
                             new Verb.Submit<>(
                                     WalletResults.CAPTURE,
                                     List.of(Answer.Success.DONE, Answer.Success.PENDING),
@@ -127,6 +144,9 @@ final class HoldEndpoints {
     }
 
     private static Read<Verb.Intent<Wallets>> capture(Request request) {
+        if (Note.of(request).hasText() && !request.writes(Note.FORMAT)) {
+            return Read.good(AwaitFormat.intent(request));
+        }
         HoldCommand.Target target = target(request);
         String to = request.find(WalletFields.RECEIVER).orElse("");
         return Read.good(
@@ -146,13 +166,15 @@ final class HoldEndpoints {
 
     private static HoldCommand.CaptureHold capture(
             Request request, HoldCommand.Target target, String to, boolean isAcross) {
+        Note note = Note.of(request);
         return new HoldCommand.CaptureHold(
                 target,
                 CommandId.of(request.get(WalletFields.HOLD_STEP)),
                 to,
                 request.find(WalletFields.PART).orElse(""),
                 request.find(WalletFields.FINAL).orElse(false),
-                isAcross);
+                isAcross,
+                note.hasDetails() ? note.paidBy(target.holdId().words()) : note);
     }
 
     private static Read<Verb.Intent<Wallets>> release(Request request) {

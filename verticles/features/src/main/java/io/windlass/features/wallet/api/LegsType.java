@@ -5,6 +5,7 @@ import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.endpoint.NameHolder;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -107,6 +108,15 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
     }
 
     private static Read<Wanted> leg(HoldLeg.Op op, Map<?, ?> leg) {
+        List<String> names = fields(op).stream().map(Field::name).toList();
+        for (Object member : leg.keySet()) {
+            if (!member.equals(OP) && !names.contains(member)) {
+                return Read.bad(
+                        FieldType.UNKNOWN_FIELD,
+                        Malformed.escaped(member.toString()),
+                        "a leg with the op " + op.word() + " has only the fields " + names);
+            }
+        }
         Map<String, Object> values = new TreeMap<>();
         for (Field<?> field : fields(op)) {
             Object raw = leg.get(field.name());
@@ -147,6 +157,7 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
             out.text("type", "object");
             out.object("properties", properties -> properties(properties, op));
             out.texts("required", required);
+            out.flag("additionalProperties", false);
         };
     }
 

@@ -1,9 +1,12 @@
 package io.windlass.features.wallet.api;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.accounts.OpenAccount;
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.ledger.AccountKind;
 import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.ClaimIds;
+import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
@@ -13,6 +16,7 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.rule.Command;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -56,10 +60,18 @@ record StripedOpening(OpenAccount opening, int first) implements Plan<Wallets> {
     }
 
     private Step<Wallets> decided(Answer answer) {
-        return answer instanceof Answer.Accepted accepted
-                ? StripedChange.whenAlike(
-                        Wallets.name(opening.tenant(), opening.accountId()),
-                        account -> new Answer.Accepted(accepted.success(), account.document()))
-                : new Done<>(answer);
+        if (!(answer instanceof Answer.Accepted accepted)) {
+            return new Done<>(answer);
+        }
+        Id128 name = Wallets.name(opening.tenant(), opening.accountId());
+        Step<Wallets> alike =
+                StripedChange.whenAlike(
+                        name,
+                        account -> new Answer.Accepted(accepted.success(), account.document()));
+        // Without the mark, which format 2 refuses, ids of the account are looked for in all
+        // partitions.
+        return accepted.success() == Answer.Success.CREATED
+                ? submit(new ClaimIds(List.of(IdClaim.complete(name))), any -> alike)
+                : alike;
     }
 }

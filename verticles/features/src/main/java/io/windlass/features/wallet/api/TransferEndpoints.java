@@ -3,21 +3,21 @@ package io.windlass.features.wallet.api;
 import io.windlass.features.wallet.history.HistoryFields;
 import io.windlass.features.wallet.history.InTransit;
 import io.windlass.features.wallet.history.PastTrialBalance;
-import io.windlass.features.wallet.history.ReversalDraft;
+import io.windlass.features.wallet.history.TransferList;
 import io.windlass.features.wallet.history.TransferSearch;
 import io.windlass.features.wallet.history.TrialBalance;
+import io.windlass.features.wallet.history.WantedPayment;
 import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.ledger.Amounts;
+import io.windlass.features.wallet.ledger.AwaitFormat;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Currency;
-import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.NotedTransfer;
 import io.windlass.features.wallet.ledger.Phases;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletFields;
-import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.packed.TransferPacking;
 import io.windlass.features.wallet.saga.TransferAcross;
@@ -26,7 +26,7 @@ import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.features.wallet.tcc.TccGroups;
 import io.windlass.features.wallet.tcc.TccPhases;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Access;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
@@ -34,6 +34,7 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,29 +42,53 @@ import java.util.Optional;
 final class TransferEndpoints {
 
     private static final Optional<String> TCC = Optional.of("tcc");
+    private static final List<Answer.Success> SUCCESSES =
+            List.of(Answer.Success.DONE, Answer.Success.PENDING);
     private static final Verb.Submit<Wallets> SUBMIT =
             new Verb.Submit<>(
+                    WalletResults.TRANSFER, SUCCESSES, request -> read(request, Optional.empty()));
+    private static final Verb.Submit<Wallets> SUBMIT_DATED =
+            new Verb.Submit<>(
                     WalletResults.TRANSFER,
-                    List.of(Answer.Success.DONE, Answer.Success.PENDING),
-                    TransferEndpoints::read);
+                    SUCCESSES,
+                    request -> read(request, request.find(WalletFields.VALUE_DATE)));
+
+    /** A value date changes the books of the past, so it needs the scope {@code operate}. */
+    private static final Access DATING =
+            new Access.Raised(
+                    Endpoint.Scope.WRITE,
+                    Endpoint.Scope.OPERATE,
+                    List.of(
+                            new Access.Condition<>(
+                                    WalletFields.VALUE_DATE,
+                                    day -> true,
+                                    WalletFields.VALUE_DATE.example())));
 
     static final List<Endpoint<Wallets>> ALL =
             List.of(
-                    transfer(111, "/v1/wallet/balance-transfer"),
-                    transfer(112, "/v1/transfers"),
+                    dated(111, "/v1/wallet/balance-transfer", DATING),
+                    dated(112, "/v1/transfers", DATING),
                     batch(),
+                    datedBatch(),
+                    WalletEndpoints.get(
+                            120,
+                            "/v1/transfers",
+                            "Finds transfers, captures and legs by account, id or time",
+                            TransferList.FIELDS,
+                            new Verb.Ask<>(HistoryResults.TRANSFERS, TransferList::read)),
                     WalletEndpoints.get(
                             114,
                             "/v1/transfers/{transaction_id}",
-                            "Reads a transfer",
-                            TransferSearch.FIELDS,
+                            "Reads a transfer, a capture or a group",
+                            WantedPayment.FIELDS,
                             new Verb.Ask<>(
                                     WalletResults.TRANSFER_FOUND, TransferEndpoints::lookUp)),
                     WalletEndpoints.get(
                             115,
                             "/v1/audit/trial-balance",
-                            "Computes the trial balance of every currency, now or at a cut",
-                            List.of(HistoryFields.AT_CUT),
+                            "Computes the trial balance of every currency, now, at a cut"
+                                    + " or at a time",
+                            List.of(HistoryFields.AT_CUT, HistoryFields.AT_TIME),
                             new Verb.Scan<>(
                                     WalletResults.TRIAL_BALANCE,
                                     request -> new TrialBalance(request.tenant()),
@@ -72,7 +97,7 @@ final class TransferEndpoints {
                             116,
                             "/v1/transfers/{transaction_id}/phases",
                             "Shows the phases of a transfer",
-                            TransferSearch.FIELDS,
+                            WantedPayment.FIELDS,
                             new Verb.Ask<>(WalletResults.PHASES, TransferEndpoints::phases)),
                     WalletEndpoints.get(
                             117,
@@ -87,14 +112,17 @@ final class TransferEndpoints {
                             Endpoint.Method.POST,
                             "/v1/transfers/{transfer_id}/reverse",
                             Endpoint.Scope.WRITE,
-                            "Reverses a transfer, in full or in part",
+                            "Reverses a transfer, a capture or a group, in full or in part",
                             List.of(
                                     WalletFields.REVERSED,
                                     WalletFields.FROM,
                                     WalletFields.PAID,
                                     WalletFields.PART,
                                     WalletFields.REVERSAL_ID,
-                                    WalletFields.DESCRIPTION),
+                                    WalletFields.DESCRIPTION,
+                                    WalletFields.METADATA,
+                                    WalletFields.LEG,
+                                    WalletFields.CAPTURED),
                             Optional.of(WalletFields.REVERSAL_ID),
                             new Verb.Prepare<>(
                                     WalletResults.TRANSFER,
@@ -115,6 +143,34 @@ final class TransferEndpoints {
                 SUBMIT);
     }
 
+    private static Endpoint<Wallets> dated(int number, String path, Access access) {
+        return new Endpoint<>(
+                number,
+                Endpoint.Method.POST,
+                path,
+                access,
+                "Transfers money between two accounts",
+                WalletFields.OF_DATED_TRANSFER,
+                Optional.of(WalletFields.TRANSACTION_ID),
+                SUBMIT_DATED);
+    }
+
+    /** A batch and its items have one scope, so items with value dates have a path of their own. */
+    private static Endpoint<Wallets> datedBatch() {
+        return new Endpoint<>(
+                119,
+                Endpoint.Method.POST,
+                "/v1/transfers/dated-batch",
+                Endpoint.Scope.OPERATE,
+                "Submits a batch of transfers with value dates",
+                List.of(),
+                Optional.empty(),
+                new Verb.Batch<>(
+                        "transfers",
+                        dated(112, "/v1/transfers", Endpoint.Scope.OPERATE),
+                        SUBMIT_DATED));
+    }
+
     private static Endpoint<Wallets> batch() {
         return new Endpoint<>(
                 113,
@@ -131,18 +187,18 @@ final class TransferEndpoints {
                         Optional.of(TransferPacking::new)));
     }
 
-    private static Read<Verb.Intent<Wallets>> read(Request request) {
-
+    private static Read<Verb.Intent<Wallets>> read(Request request, Optional<LocalDate> valueDate) {
+        Note written = Note.of(request);
+        if (valueDate.isPresent() && !written.hasDetails()) {
+            return Read.good(AwaitFormat.intent(request));
+        }
+        Note note =
+                valueDate.isPresent()
+                        ? written.dated(valueDate)
+                        : written.hasText() ? written : Note.NONE;
         String from = request.get(WalletFields.FROM);
         return transfer(request, WalletFields.TRANSACTION_ID, from, request.get(WalletFields.TO))
-                .then(plain -> Read.good(intent(request, plain.with(note(request)))));
-    }
-
-    private static Note note(Request request) {
-        return new Note(
-                request.find(WalletFields.DESCRIPTION).orElse(""),
-                request.find(WalletFields.METADATA).orElse(Metadata.NONE),
-                Optional.empty());
+                .then(plain -> Read.good(intent(request, plain.with(note))));
     }
 
     /** The transfer that a request with the usual fields asks for. */
@@ -174,25 +230,40 @@ final class TransferEndpoints {
     private static Verb.Intent<Wallets> intent(Request request, Transfer transfer) {
         boolean isAwaited = !request.find(WalletFields.WAIT).equals(Optional.of("decided"));
         boolean isTried = request.find(WalletFields.STRATEGY).equals(TCC);
-        return new Verb.Intent<>(
-                Catalog.of(request).route(transfer),
-                transfer.note().isEmpty() ? transfer : new NotedTransfer(transfer),
-                partition ->
-                        isTried
-                                ? GroupTransfer.single(transfer, partition, isAwaited)
-                                : new TransferAcross(transfer, partition, isAwaited));
+        Catalog catalog = Catalog.of(request);
+        return GuardedRequest.of(
+                catalog,
+                transfer,
+                new Verb.Intent<>(
+                        catalog.route(transfer),
+                        transfer.note().isEmpty() ? transfer : new NotedTransfer(transfer),
+                        partition ->
+                                isTried
+                                        ? GroupTransfer.single(transfer, partition, isAwaited)
+                                        : new TransferAcross(transfer, partition, isAwaited)));
     }
 
     private static Read<Verb.Asking<Wallets>> lookUp(Request request) {
-        return lookUp(request, false, TransferEvent::document);
+        return Read.good(
+                TransferSearch.of(
+                        request,
+                        (event, state, moment) -> Answer.done(event.document(state, moment)),
+                        Optional.of(
+                                found ->
+                                        Answer.done(
+                                                found.document(
+                                                        request.get(WalletFields.FROM_QUERY))))));
     }
 
     private static Read<Verb.Asking<Wallets>> phases(Request request) {
-        return lookUp(
-                request,
-                true,
-                (event, state, moment) ->
-                        phases(event, state, moment).document(event.transfer(state)));
+        return Read.good(
+                TransferSearch.of(
+                        request,
+                        (event, state, moment) ->
+                                Answer.done(
+                                        phases(event, state, moment)
+                                                .document(event.transfer(state))),
+                        Optional.empty()));
     }
 
     /** Prefers the row of an open group, which has steps that its first event lacks. */
@@ -203,21 +274,5 @@ final class TransferEndpoints {
                 .map(TccPhases::open)
                 .or(() -> Holds.of(state).holdGroup(id).map(open -> open.phases()))
                 .orElseGet(() -> event.phases(moment));
-    }
-
-    /** Renders the event that a transfer id points to. */
-    private interface Shown {
-        Document of(TransferEvent event, Wallets state, Moment moment);
-    }
-
-    private static Read<Verb.Asking<Wallets>> lookUp(
-            Request request, boolean takesGroups, Shown shown) {
-        return Read.good(
-                TransferSearch.of(
-                        request,
-                        (event, state, moment) ->
-                                takesGroups || !event.isGroup()
-                                        ? Answer.done(shown.of(event, state, moment))
-                                        : Answer.rejected(WalletRejection.TRANSFER_NOT_FOUND)));
     }
 }

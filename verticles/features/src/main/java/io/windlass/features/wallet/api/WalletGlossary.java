@@ -47,6 +47,7 @@ public final class WalletGlossary {
                     from_account: The account that the money comes from.
                     from_balance: The posted balance of the source account after the transfer.
                     held: The money that is reserved and cannot be spent.
+                    holds: The open holds.
                     hold_id: The id of the hold, which counts for the account whose money it keeps.
                     if_version: The version that the account must have; with another one nothing \
                     changes.
@@ -56,6 +57,7 @@ public final class WalletGlossary {
                     the house.
                     last_error: The reason why the step has to be tried again.
                     last_position: The position of the newest event that changed the account.
+                    leg: The index of a leg in its group, from 0; 0 for a single payment.
                     legs: The transfers and the steps of holds, in their order.
                     metadata: Texts of your own that are kept with it.
                     missing: The accounts that are not there, or were not yet.
@@ -101,6 +103,9 @@ public final class WalletGlossary {
                     the same id again gives the first answer.
                     transfer_id: The id of the transfer whose money goes back.
                     transfers: The transfers, decided in this order.
+                    value_date: The date under which the journal shows the transfer, if it is \
+                    not that \
+                    of its booking. Setting it needs the scope operate.
                     version: How often the account has changed.
                     wait: The moment of the answer: when the transfer is decided, or when both \
                     accounts have changed.

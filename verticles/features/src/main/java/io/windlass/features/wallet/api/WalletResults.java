@@ -72,27 +72,69 @@ final class WalletResults {
                     POSITION,
                     TIME);
 
-    static final Result TRANSFER_FOUND =
-            Result.of(
-                    Member.of(WalletFields.TRANSACTION_ID),
-                    Member.of("status", Shapes.words(List.of("SUCCEEDED", "REJECTED", "PENDING"))),
-                    Member.of(WalletFields.FROM),
-                    Member.of(WalletFields.TO),
-                    amount("amount", "25.00"),
-                    CODE,
-                    POSITION,
-                    TIME,
-                    amount("reversed", "0.00"),
-                    Member.of(
-                            "reversals",
-                            Shapes.list(
-                                    Result.of(
-                                            Member.of(WalletFields.TRANSACTION_ID),
-                                            amount("amount", "5.00")))),
+    private static final Member LEG = Member.of("leg", Shapes.whole(0, 0));
+
+    /** The members of {@code WalletDocuments#note}. */
+    private static final List<Member> NOTE =
+            List.of(
                     Member.of("reverses", Shapes.text("t-1")).orNull(),
                     Member.of(WalletFields.DESCRIPTION),
                     Member.of(WalletFields.METADATA),
-                    Member.of("code", Shapes.words(refusals())).sometimes());
+                    Member.of(WalletFields.VALUE_DATE).orNull(),
+                    Member.of(WalletFields.CAPTURED).orNull());
+
+    private static final Member REFUSAL =
+            Member.of("code", Shapes.words(refusals(true))).sometimes();
+
+    /** A row of the list of transfers. */
+    static final Result MOVEMENT =
+            joined(
+                    List.of(
+                            Member.of(WalletFields.TRANSACTION_ID),
+                            Member.of("status", Shapes.words(List.of("SUCCEEDED", "REJECTED"))),
+                            Member.of(WalletFields.FROM),
+                            Member.of(WalletFields.TO),
+                            amount("amount", "25.00"),
+                            CODE,
+                            LEG),
+                    NOTE,
+                    List.of(REFUSAL, POSITION, TIME));
+
+    static final Result TRANSFER_FOUND =
+            joined(
+                    List.of(
+                            Member.of(WalletFields.TRANSACTION_ID),
+                            Member.of(
+                                    "status",
+                                    Shapes.words(List.of("SUCCEEDED", "REJECTED", "PENDING"))),
+                            Member.of(WalletFields.FROM),
+                            Member.of(WalletFields.TO),
+                            amount("amount", "25.00"),
+                            CODE,
+                            POSITION,
+                            TIME,
+                            amount("reversed", "0.00"),
+                            Member.of(
+                                    "reversals",
+                                    Shapes.list(
+                                            Result.of(
+                                                    Member.of(WalletFields.TRANSACTION_ID),
+                                                    amount("amount", "5.00"))))),
+                    NOTE,
+                    List.of(
+                            REFUSAL,
+                            LEG.sometimes(),
+                            Member.of(
+                                            "legs",
+                                            Shapes.list(
+                                                    Result.of(
+                                                            LEG,
+                                                            Member.of(WalletFields.FROM),
+                                                            Member.of(WalletFields.TO),
+                                                            amount("amount", "25.00"),
+                                                            CODE,
+                                                            amount("reversed", "0.00"))))
+                                    .sometimes()));
 
     static final Result PHASES =
             Result.of(
@@ -151,7 +193,7 @@ final class WalletResults {
                     Stream.concat(
                                     HOLD.members().stream(),
                                     Stream.of(
-                                            Member.of("code", Shapes.words(refusals()))
+                                            Member.of("code", Shapes.words(refusals(false)))
                                                     .sometimes()))
                             .toList());
 
@@ -226,9 +268,14 @@ final class WalletResults {
         return Shapes.text("^[A-Za-z-]+$", example);
     }
 
-    private static List<String> refusals() {
+    private static Result joined(List<Member> head, List<Member> middle, List<Member> tail) {
+        return new Result(Stream.of(head, middle, tail).flatMap(List::stream).toList());
+    }
+
+    /** The logged refusals; a group also logs why one of its holds is missing. */
+    private static List<String> refusals(boolean ofGroups) {
         return Stream.of(WalletRejection.values())
-                .filter(WalletRejection::isFinal)
+                .filter(why -> why.isFinal() || (ofGroups && why.name().startsWith("HOLD_")))
                 .map(WalletRejection::code)
                 .toList();
     }

@@ -111,7 +111,7 @@ public final class AccountList implements Verb.Gathering<Wallets> {
                 Answer.done(
                         out -> {
                             out.list("accounts", accounts);
-                            StatementRow.textOrNull(out, "next_cursor", next);
+                            WalletDocuments.textOrNull(out, "next_cursor", next);
                         }));
     }
 }

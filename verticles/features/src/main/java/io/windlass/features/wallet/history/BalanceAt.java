@@ -117,11 +117,12 @@ public record BalanceAt(int tenant, String accountId, Optional<PastMoment> then,
         Currency currency = state.currency(found.account.profile().currency());
         Document event =
                 StatementRow.of(found.stop, found.earlier)
-                        .document(state.idOf(found.account.profile()), currency, state);
+                        .whole(state.idOf(found.account.profile()), currency, state)
+                        .document(currency.format(found.standing.posted()));
         return out -> {
             balance.write(out);
             out.object("event", event);
-            StatementRow.textOrNull(
+            WalletDocuments.textOrNull(
                     out,
                     "previous_position",
                     found.earlier.map(stop -> stop.logged().moment().position()));

@@ -2,27 +2,33 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.history.AccountTrail.Stop;
 import io.windlass.features.wallet.ledger.Balances;
+import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Moment;
+import java.math.BigInteger;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Reads the balances of many accounts at one cut through all partitions. */
 public final class BalancesQuery implements Verb.Gathering<Wallets> {
     private final int tenant;
     private final List<String> accountIds;
-    private final Optional<EventCut> cut;
+    private final Optional<PastCut> cut;
     private final PartitionParts<Part> parts = new PartitionParts<>();
 
     /**
@@ -30,11 +36,13 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
      *
      * @param sequence the partition's sequence in the cut
      * @param balances the balances by account id
+     * @param transit the balances of its accounts with the other partitions
      */
-    private record Part(long sequence, Map<String, StripeSum> balances) {}
+    private record Part(
+            long sequence, Map<String, StripeSum> balances, Map<Currency, BigInteger> transit) {}
 
     /** {@code cut} is empty for the newest events. */
-    public BalancesQuery(int tenant, List<String> accountIds, Optional<EventCut> cut) {
+    public BalancesQuery(int tenant, List<String> accountIds, Optional<PastCut> cut) {
         this.tenant = tenant;
         this.accountIds = accountIds;
         this.cut = cut;
@@ -56,38 +64,56 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
         for (String accountId : accountIds) {
             state.find(tenant, accountId).ifPresent(account -> here.put(accountId, account));
         }
+        PastTransit transit = new PastTransit(tenant, state, now);
         if (cut.isEmpty()) {
             Map<String, StripeSum> balances = new HashMap<>();
             here.forEach(
                     (id, account) ->
                             balances.put(
                                     id, StripeSum.of(account, account.standing(), now, state)));
-            return keep(own, now, balances);
+            return keep(own, now, balances, transit);
         }
-        if (here.isEmpty() && !cut.get().sequences().containsKey(now.partition())) {
+        if (here.isEmpty() && !cut.get().covers(now.partition())) {
             return new Finding.Found<>(Answer.done(out -> {}));
         }
-        long sequence = cut.get().sequence(now.partition());
-        if (sequence < 1 || sequence > now.sequence()) {
-            return new Finding.Found<>(
-                    new Malformed(
-                            Malformed.UNKNOWN_POSITION,
-                            HistoryFields.CUT.name(),
-                            "cut needs a position of partition "
-                                    + now.partition()
-                                    + " from "
-                                    + now.position(1)
-                                    + " to "
-                                    + now.position()));
-        }
-        return new Finding.Traced<>(
-                log -> read(own, log, sequence, here, StandingHistory.of(state)));
+        return cut.get()
+                .refusal(now)
+                .<Finding<Wallets>>map(Finding.Found::new)
+                .orElseGet(
+                        () ->
+                                new Finding.Traced<>(
+                                        log ->
+                                                readTransit(
+                                                        own,
+                                                        log,
+                                                        cut.get().sequence(log),
+                                                        here,
+                                                        transit)));
+    }
+
+    private Function<Wallets, Finding<Wallets>> readTransit(
+            PartitionParts.Place<Part> own,
+            LoggedEvents<Wallets> log,
+            long sequence,
+            Map<String, WalletAccount> here,
+            PastTransit transit) {
+        Consumer<Wallets> undo = transit.read(log, sequence);
+        return state -> {
+            undo.accept(state);
+            StandingHistory past = StandingHistory.of(state);
+            return new Finding.Traced<>(
+                    again ->
+                            transit.isDone()
+                                    ? read(own, again, sequence, transit, here, past)
+                                    : readTransit(own, again, sequence, here, transit));
+        };
     }
 
     private Function<Wallets, Finding<Wallets>> read(
             PartitionParts.Place<Part> own,
             LoggedEvents<Wallets> log,
             long sequence,
+            PastTransit transit,
             Map<String, WalletAccount> here,
             StandingHistory past) {
         Moment then = log.moment(sequence);
@@ -99,7 +125,8 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
                 Optional<Balances> standing = past.after(stop.get(), trail, log);
                 if (standing.isEmpty()) {
                     return state ->
-                            new Finding.Traced<>(again -> read(own, again, sequence, here, past));
+                            new Finding.Traced<>(
+                                    again -> read(own, again, sequence, transit, here, past));
                 }
                 found.put(account, standing.get());
             }
@@ -111,13 +138,16 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
                             balances.put(
                                     state.idOf(account.profile()),
                                     StripeSum.of(account, standing, then, state)));
-            return keep(own, then, balances);
+            return keep(own, then, balances, transit);
         };
     }
 
     private Finding<Wallets> keep(
-            PartitionParts.Place<Part> own, Moment then, Map<String, StripeSum> balances) {
-        own.keep(then.partition(), new Part(then.sequence(), balances));
+            PartitionParts.Place<Part> own,
+            Moment then,
+            Map<String, StripeSum> balances,
+            PastTransit transit) {
+        own.keep(then.partition(), new Part(then.sequence(), balances, transit.sums()));
         return new Finding.Found<>(Answer.done(out -> {}));
     }
 
@@ -125,11 +155,27 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
     public Optional<Answer> answer() {
         EventCut reached = EventCut.BEGINNING;
         Map<String, StripeSum> all = new HashMap<>();
+        SortedMap<Currency, BigInteger> transit =
+                new TreeMap<>(Comparator.comparingInt(Currency::number));
         for (Map.Entry<Integer, Part> part : parts.all().entrySet()) {
             reached = reached.with(part.getKey(), part.getValue().sequence);
             part.getValue().balances.forEach((id, sum) -> all.merge(id, sum, StripeSum::plus));
+            part.getValue()
+                    .transit
+                    .forEach((money, sum) -> transit.merge(money, sum, BigInteger::add));
         }
         List<String> positions = reached.positions();
+        List<Document> inTransit =
+                transit.entrySet().stream()
+                        .filter(sum -> sum.getValue().signum() != 0)
+                        .<Document>map(
+                                sum ->
+                                        out -> {
+                                            out.text("account_id", JournalEntry.TRANSIT);
+                                            out.text("currency", sum.getKey().code());
+                                            out.text("posted", sum.getKey().format(sum.getValue()));
+                                        })
+                        .toList();
         List<StripeSum> balances =
                 accountIds.stream().map(all::get).filter(Objects::nonNull).toList();
         List<String> missing = accountIds.stream().filter(id -> !all.containsKey(id)).toList();
@@ -139,6 +185,7 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
                             out.texts("cut", positions);
                             out.list("balances", balances);
                             out.texts("missing", missing);
+                            out.list("in_transit", inTransit);
                         }));
     }
 }

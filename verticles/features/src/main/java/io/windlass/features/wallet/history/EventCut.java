@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,14 +17,23 @@ import java.util.TreeMap;
  * counts as sequence 0.
  *
  * @param sequences the sequences by partition number
+ * @param rows the rows of a partition's next event that are included too. An event may stand for
+ *     several business events, and {@code 1:5.2} lies behind the second one of event 5
  */
-public record EventCut(SortedMap<Integer, Long> sequences) {
-    public static final EventCut BEGINNING = new EventCut(new TreeMap<>());
+public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer> rows) {
+    public static final EventCut BEGINNING = new EventCut(new TreeMap<>(), Map.of());
 
     static final int PARTITIONS_MAX = 1_024;
     private static final String POSITION = "[1-9][0-9]{0,8}:[0-9]{1,18}";
 
     private static final String CUT = POSITION + "(," + POSITION + ")*";
+
+    private static final String PLACE = POSITION + "(\\.[1-9][0-9]{0,2})?";
+    private static final String PLACES = PLACE + "(," + PLACE + ")*";
+
+    /** A cut that may lie inside events. */
+    public static final FieldType<String> INSIDE =
+            new CutText("^" + PLACES + "$", PARTITIONS_MAX * 33);
 
     /** Text such as {@code 1:5,2:44}. */
     public static final FieldType<String> TEXT = new CutText("^" + CUT + "$", PARTITIONS_MAX * 29);
@@ -32,11 +42,11 @@ public record EventCut(SortedMap<Integer, Long> sequences) {
     public static final String NOW = "now";
 
     static final FieldType<String> TEXT_OR_NOW =
-            new CutText("^(" + NOW + "|" + CUT + ")$", PARTITIONS_MAX * 29);
+            new CutText("^(" + NOW + "|" + PLACES + ")$", PARTITIONS_MAX * 33);
 
     /** Text such as {@code 1:5,2:44-1:9,2:50}: two cuts. */
     public static final FieldType<String> BETWEEN =
-            new CutText("^" + CUT + "-" + CUT + "$", 2 * PARTITIONS_MAX * 29);
+            new CutText("^" + PLACES + "-" + CUT + "$", 2 * PARTITIONS_MAX * 33);
 
     /** A list of texts that {@link #read} takes, or null for the newest events. */
     static final FieldType<List<String>> POSITIONS = new Positions();
@@ -95,14 +105,19 @@ public record EventCut(SortedMap<Integer, Long> sequences) {
     /** Reads positions. */
     static EventCut of(List<String> positions) {
         SortedMap<Integer, Long> sequences = new TreeMap<>();
+        Map<Integer, Integer> rows = new HashMap<>();
         for (String position : positions) {
-            int colon = position.indexOf(':');
-            sequences.merge(
-                    Integer.valueOf(position.substring(0, colon)),
-                    Long.valueOf(position.substring(colon + 1)),
-                    Math::max);
+            String[] numbers = position.split("[:.]", -1);
+            int partition = Integer.parseInt(numbers[0]);
+            long sequence = Math.max(0, Long.parseLong(numbers[1]) - (numbers.length > 2 ? 1 : 0));
+            if (sequence >= sequences.getOrDefault(partition, 0L)) {
+                sequences.put(partition, sequence);
+                rows.compute(
+                        partition,
+                        (any, before) -> numbers.length > 2 ? Integer.valueOf(numbers[2]) : null);
+            }
         }
-        return new EventCut(sequences);
+        return new EventCut(sequences, rows);
     }
 
     /** The sequence of a partition, 0 before its first event. */
@@ -112,13 +127,31 @@ public record EventCut(SortedMap<Integer, Long> sequences) {
 
     /** Returns a copy with {@code partition} at {@code sequence}. */
     EventCut with(int partition, long sequence) {
+        return with(partition, sequence, 0);
+    }
+
+    /**
+     * Returns a copy with {@code partition} behind {@code count} rows of the event after {@code
+     * sequence}.
+     */
+    EventCut with(int partition, long sequence, int count) {
         SortedMap<Integer, Long> next = new TreeMap<>(sequences);
         next.put(partition, sequence);
-        return new EventCut(next);
+        if (count == 0 && rows.isEmpty()) {
+            return new EventCut(next, rows);
+        }
+        Map<Integer, Integer> inside = new HashMap<>(rows);
+        inside.compute(partition, (any, before) -> count == 0 ? null : count);
+        return new EventCut(next, inside);
+    }
+
+    /** The included rows of the event after {@link #sequence}. */
+    int rows(int partition) {
+        return rows.getOrDefault(partition, 0);
     }
 
     List<String> positions() {
-        return sequences.entrySet().stream().map(EventCut::position).toList();
+        return sequences.entrySet().stream().map(this::position).toList();
     }
 
     String text() {
@@ -127,7 +160,12 @@ public record EventCut(SortedMap<Integer, Long> sequences) {
         return text.toString();
     }
 
-    private static String position(Map.Entry<Integer, Long> entry) {
-        return entry.getKey() + ":" + entry.getValue();
+    private String position(Map.Entry<Integer, Long> entry) {
+        int count = rows(entry.getKey());
+        return entry.getKey()
+                + ":"
+                + (count == 0
+                        ? Long.toString(entry.getValue())
+                        : (entry.getValue() + 1) + "." + count);
     }
 }

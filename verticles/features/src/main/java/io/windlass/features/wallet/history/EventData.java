@@ -5,6 +5,7 @@ import io.windlass.features.wallet.accounts.CurrencyEvent;
 import io.windlass.features.wallet.holds.HoldDocument;
 import io.windlass.features.wallet.holds.HoldEvent;
 import io.windlass.features.wallet.holds.LegsApplied;
+import io.windlass.features.wallet.holds.PlaceHold;
 import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.PostingEvent;
 import io.windlass.features.wallet.ledger.Transfer;
@@ -15,6 +16,8 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.saga.CreditDecided;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.EndingEvent;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
@@ -34,17 +37,27 @@ public record EventData(Optional<Integer> tenant, Document data) {
             Transfer first = transfer.transfer(state);
             Document document =
                     transfer.isGroup()
-                            ? out -> out.text("transaction_id", first.id().words())
+                            ? group(Transaction.of(event, state, moment).orElseThrow())
                             : transfer.document(state, moment);
             return of(event, first.tenant(), state, withHolds(document, event, moment, state));
         }
         if (event instanceof PostingEvent posted) {
             Document document =
                     event instanceof HoldEvent hold ? hold.document(state, moment) : out -> {};
-            Document shown = withHolds(document, event, moment, state);
+            Optional<CommandId> id = TransactionIds.of(event);
+            Document shown =
+                    withHolds(
+                            out -> {
+                                document.write(out);
+                                id.ifPresent(one -> out.text("transaction_id", one.words()));
+                            },
+                            event,
+                            moment,
+                            state);
             return posted.postings().stream()
                     .findFirst()
                     .map(posting -> state.account(posting.handle()).profile().tenant())
+                    .or(() -> placed(event).map(Transfer::tenant))
                     .flatMap(tenant -> of(event, tenant, state, shown));
         }
         if (event instanceof CreditDecided credit) {
@@ -54,13 +67,36 @@ public record EventData(Optional<Integer> tenant, Document data) {
             return of(event, transfer.tenant(), state, document);
         }
         if (event instanceof AccountEvent.Changed changed) {
-            return of(event, changed.change().tenant(), state, answer(event, moment, state));
+            Document account = answer(event, moment, state);
+            return of(
+                    event,
+                    changed.change().tenant(),
+                    state,
+                    out -> {
+                        account.write(out);
+                        BusinessEvents.reason(event).write(out);
+                    });
         }
         if (event instanceof AccountEvent.AccountOpened opened) {
             return of(event, opened.opening().tenant(), state, answer(event, moment, state));
         }
         return event instanceof CurrencyEvent
                 ? Optional.of(new EventData(Optional.empty(), answer(event, moment, state)))
+                : Optional.empty();
+    }
+
+    private static Document group(Transaction group) {
+        return out -> {
+            out.text("transaction_id", group.head().transfer().id().words());
+            out.text("status", group.status().name());
+            group.failure().ifPresent(no -> out.text("code", no.denial().why().code()));
+        };
+    }
+
+    /** The hold that another partition has accepted; that event changes no account. */
+    private static Optional<Transfer> placed(Event<Wallets> event) {
+        return event instanceof HoldEvent hold && event instanceof EndingEvent
+                ? hold.placing().map(PlaceHold::order)
                 : Optional.empty();
     }
 
@@ -84,6 +120,9 @@ public record EventData(Optional<Integer> tenant, Document data) {
         List<AccountStep> steps = AccountStep.all(event);
         if (steps.isEmpty() && event instanceof TransferEvent refused) {
             return List.of(refused.transfer(state).from().text());
+        }
+        if (steps.isEmpty()) {
+            return placed(event).map(order -> order.from().text()).stream().toList();
         }
         return steps.stream().map(step -> state.idOf(step.handle())).toList();
     }

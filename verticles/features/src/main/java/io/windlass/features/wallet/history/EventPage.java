@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.ledger.WalletAccount;
+import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
@@ -9,6 +10,7 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /**
  * Reads the events of all partitions after a cut, oldest first, a page at a time.
@@ -30,10 +33,12 @@ public final class EventPage implements Verb.Gathering<Wallets> {
     private static final int SKIPPED_MAX = 200_000;
 
     private final int tenant;
-    private final EventCursor place;
+    private EventCursor place;
     private final int limit;
     private final Form form;
-    private final PartitionParts<Part> parts = new PartitionParts<>();
+    private final List<Document> page = new ArrayList<>();
+    private PartitionParts<Part> parts = new PartitionParts<>();
+    private int rounds;
 
     /**
      * The result of one partition.
@@ -41,7 +46,26 @@ public final class EventPage implements Verb.Gathering<Wallets> {
      * @param next the sequence after the last event read
      * @param end the last sequence of the listing
      */
-    private record Part(List<EventRow> rows, long next, long end) {}
+    private record Part(List<Placed> rows, long next, long end) {}
+
+    /** A row, and how many rows of its event end with it; 0 if it is the last. */
+    private record Placed(EventRow row, int count) {
+        Moment moment() {
+            return row.moment();
+        }
+    }
+
+    /**
+     * Narrows a listing that looks for few events among many.
+     *
+     * @param fromNanos the start time, inclusive
+     * @param toNanos the end time, exclusive
+     * @param mayMatch sorts out events on the worker that reads the log
+     * @param rounds how often the partitions are asked to fill one page
+     */
+    record Search(long fromNanos, long toNanos, Predicate<Event<Wallets>> mayMatch, int rounds) {
+        private static final Search ALL = new Search(0, Long.MAX_VALUE, event -> true, 1);
+    }
 
     /**
      * Selects and renders events.
@@ -49,13 +73,23 @@ public final class EventPage implements Verb.Gathering<Wallets> {
      * @param list the name of the response field that holds the rows
      * @param accountId selects the events that changed this account; empty for all
      * @param isSkipped matches the type numbers of the events to skip
-     * @param row renders an event; empty to omit it
+     * @param rows renders an event as any number of rows
      */
     public record Form(
             String list,
             Optional<String> accountId,
             IntPredicate isSkipped,
-            BiFunction<LoggedEvents.Logged<Wallets>, Wallets, Optional<EventRow>> row) {}
+            BiFunction<LoggedEvents.Logged<Wallets>, Wallets, List<EventRow>> rows,
+            Search search) {
+        /** A form for all events of some types. */
+        public Form(
+                String list,
+                Optional<String> accountId,
+                IntPredicate isSkipped,
+                BiFunction<LoggedEvents.Logged<Wallets>, Wallets, List<EventRow>> rows) {
+            this(list, accountId, isSkipped, rows, Search.ALL);
+        }
+    }
 
     public EventPage(int tenant, EventCursor place, int limit, Form form) {
         this.tenant = tenant;
@@ -79,13 +113,14 @@ public final class EventPage implements Verb.Gathering<Wallets> {
         int partition = now.partition();
         long after = place.after().map(cut -> cut.sequence(partition)).orElse(now.sequence());
         long end = place.end().map(cut -> cut.sequence(partition)).orElse(now.sequence());
-        if (Math.max(after, end) > now.sequence()) {
+        long newest = Math.max(after + Math.min(1, seenRows(partition)), end);
+        if (newest > now.sequence()) {
             return new Finding.Found<>(
                     new Malformed(
                             Malformed.UNKNOWN_POSITION,
                             HistoryFields.FROM_CUT.name(),
                             "there is no event at "
-                                    + now.position(Math.max(after, end))
+                                    + now.position(newest)
                                     + " yet: the newest is "
                                     + now.position()));
         }
@@ -100,6 +135,10 @@ public final class EventPage implements Verb.Gathering<Wallets> {
         return new Finding.Traced<>(log -> read(own, log, account, after, end));
     }
 
+    private int seenRows(int partition) {
+        return place.after().map(cut -> cut.rows(partition)).orElse(0);
+    }
+
     /** Adds events from {@code first} on to {@code found}; returns the next sequence to read. */
     private long scan(
             LoggedEvents<Wallets> log,
@@ -108,7 +147,16 @@ public final class EventPage implements Verb.Gathering<Wallets> {
             List<LoggedEvents.Logged<Wallets>> found) {
         long next = first;
         while (next <= end && found.size() < limit && next - first < SKIPPED_MAX) {
-            next = log.readOn(next, limit - found.size(), form.isSkipped, found::add);
+            next =
+                    log.readOn(
+                            next,
+                            limit - found.size(),
+                            form.isSkipped,
+                            logged -> {
+                                if (form.search.mayMatch.test(logged.event())) {
+                                    found.add(logged);
+                                }
+                            });
         }
         return Math.min(next, end + 1);
     }
@@ -158,64 +206,87 @@ public final class EventPage implements Verb.Gathering<Wallets> {
             long after,
             long end) {
         List<LoggedEvents.Logged<Wallets>> found = new ArrayList<>();
-        long reached =
-                account.isPresent()
-                        ? follow(new AccountTrail(log, account.get()), after, end, found)
-                        : scan(log, after + 1, end, found);
+        Search search = form.search;
+        long first =
+                search.fromNanos == 0 ? after : Math.max(after, log.until(search.fromNanos - 1));
+        long last =
+                search.toNanos == Long.MAX_VALUE
+                        ? end
+                        : Math.min(end, log.until(search.toNanos - 1));
+        long next =
+                first >= last
+                        ? last + 1
+                        : account.map(one -> follow(new AccountTrail(log, one), first, last, found))
+                                .orElseGet(() -> scan(log, first + 1, last, found));
+        int partition = log.newest().partition();
         return state -> {
-            List<EventRow> rows =
-                    found.stream()
-                            .filter(logged -> logged.moment().sequence() <= end)
-                            .flatMap(logged -> form.row.apply(logged, state).stream())
-                            .filter(row -> row.isFor(tenant))
-                            .toList();
-            own.keep(log.newest().partition(), new Part(rows, reached, end));
+            List<Placed> rows = new ArrayList<>();
+            for (LoggedEvents.Logged<Wallets> logged : found) {
+                long sequence = logged.moment().sequence();
+                List<EventRow> all = sequence > last ? List.of() : form.rows.apply(logged, state);
+                for (int i = sequence == after + 1 ? seenRows(partition) : 0; i < all.size(); i++) {
+                    if (all.get(i).isFor(tenant)) {
+                        rows.add(new Placed(all.get(i), (i + 1) % all.size()));
+                    }
+                }
+            }
+            own.keep(partition, new Part(rows, next > last ? end + 1 : next, end));
             return new Finding.Found<>(Answer.done(out -> {}));
         };
     }
 
     @Override
     public Optional<Answer> answer() {
-        List<EventRow> all = inOrder();
+        List<Placed> all = inOrder();
+        int room = limit - page.size();
         EventCut cut = place.after().orElse(EventCut.BEGINNING);
-        List<Document> rows = new ArrayList<>();
-        for (EventRow row : all.subList(0, Math.min(limit, all.size()))) {
-            cut = cut.with(row.moment().partition(), row.moment().sequence());
-            rows.add(row.shown().apply(cut));
+        for (Placed placed : all.subList(0, Math.min(room, all.size()))) {
+            cut =
+                    cut.with(
+                            placed.moment().partition(),
+                            placed.moment().sequence() - Math.min(1, placed.count),
+                            placed.count);
+            page.add(placed.row.shown().apply(cut));
         }
         EventCut end = EventCut.BEGINNING;
         for (Map.Entry<Integer, Part> part : parts.all().entrySet()) {
-            if (all.size() <= limit) {
+            if (all.size() <= room) {
                 cut = cut.with(part.getKey(), part.getValue().next - 1);
             }
             end = end.with(part.getKey(), part.getValue().end);
         }
-        return Optional.of(Answer.done(document(rows, cut, end)));
+        place = new EventCursor(cut, Optional.of(end));
+        parts = new PartitionParts<>();
+        return page.size() < limit && ++rounds < form.search.rounds && hasMore(cut, end)
+                ? Optional.empty()
+                : Optional.of(Answer.done(document(List.copyOf(page), cut, end)));
+    }
+
+    private static boolean hasMore(EventCut cut, EventCut end) {
+        return end.sequences().keySet().stream()
+                .anyMatch(part -> cut.sequence(part) < end.sequence(part));
     }
 
     /** Merges the rows by time, keeping each partition's log order. */
-    private List<EventRow> inOrder() {
+    private List<Placed> inOrder() {
         return parts.all().values().stream()
                 .flatMap(part -> part.rows.stream())
                 .sorted(
-                        Comparator.comparingLong((EventRow row) -> row.moment().timeNanos())
+                        Comparator.comparingLong((Placed row) -> row.moment().timeNanos())
                                 .thenComparingInt(row -> row.moment().partition())
                                 .thenComparingLong(row -> row.moment().sequence()))
                 .toList();
     }
 
     private Document document(List<Document> rows, EventCut cut, EventCut end) {
-        boolean hasMore =
-                end.sequences().keySet().stream()
-                        .anyMatch(part -> cut.sequence(part) < end.sequence(part));
         Optional<String> next =
-                hasMore
+                hasMore(cut, end)
                         ? Optional.of(new EventCursor(cut, Optional.of(end)).text())
                         : Optional.empty();
         return out -> {
             out.list(form.list, rows);
             out.text("cut", cut.text());
-            StatementRow.textOrNull(out, "next_cursor", next);
+            WalletDocuments.textOrNull(out, "next_cursor", next);
         };
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.base.check.Invariant;
 import io.windlass.features.wallet.accounts.AccountEvent;
 import io.windlass.features.wallet.accounts.CurrencyEvent;
 import io.windlass.features.wallet.accounts.StripingEvent;
@@ -10,6 +11,8 @@ import io.windlass.features.wallet.holds.HoldGroupEvent;
 import io.windlass.features.wallet.holds.PartEnded;
 import io.windlass.features.wallet.holds.PartHeard;
 import io.windlass.features.wallet.holds.PartTried;
+import io.windlass.features.wallet.ledger.EventNames;
+import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.NotedRefused;
 import io.windlass.features.wallet.ledger.TransferNoted;
 import io.windlass.features.wallet.ledger.TransferRefused;
@@ -36,6 +39,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The types of the wallet's events, as clients name them. */
 public final class EventTypes {
@@ -65,19 +69,27 @@ public final class EventTypes {
                     PartTried.class,
                     PartEnded.class,
                     PartHeard.class,
-                    CaptureEvent.class);
+                    CaptureEvent.class,
+                    IdsClaimed.class);
 
-    /** Parses comma-separated type names into type numbers. */
-    static final FieldType<Set<Integer>> NAMES = new Names();
+    /** Parses comma-separated names of logged and of business events. */
+    static final FieldType<EventSelection> NAMES = new Names();
 
     private EventTypes() {}
 
     /** The numbers of some types. */
     static Set<Integer> numbers(String... names) {
-        return ((Read.Good<Set<Integer>>) NAMES.read("types", String.join(",", names))).value();
+        List<String> wanted = List.of(names);
+        Set<Integer> numbers =
+                ALL.stream()
+                        .filter(type -> wanted.contains(type.name()))
+                        .map(MessageType::number)
+                        .collect(Collectors.toSet());
+        Invariant.hold(numbers.size() == names.length, "an event type has another name");
+        return numbers;
     }
 
-    private static final class Names implements FieldType<Set<Integer>> {
+    private static final class Names implements FieldType<EventSelection> {
         private final SortedMap<String, Integer> numbers = new TreeMap<>();
 
         Names() {
@@ -87,19 +99,37 @@ public final class EventTypes {
         }
 
         @Override
-        public Read<Set<Integer>> read(String name, Object raw) {
-            Set<Integer> wanted = new HashSet<>();
+        public Read<EventSelection> read(String name, Object raw) {
+            Set<Integer> logged = new HashSet<>();
+            Set<String> business = new HashSet<>();
             for (String one : String.valueOf(raw).split(",", -1)) {
-                Integer number = numbers.get(one);
-                if (number == null) {
+                List<String> matches =
+                        EventNames.ALL.stream()
+                                .filter(
+                                        known ->
+                                                known.equals(one)
+                                                        || one.equals(
+                                                                known.substring(
+                                                                                0,
+                                                                                known.indexOf('.'))
+                                                                        + ".*"))
+                                .toList();
+                if (numbers.containsKey(one)) {
+                    logged.add(numbers.get(one));
+                } else if (!matches.isEmpty()) {
+                    business.addAll(matches);
+                } else {
                     return Read.bad(
                             INVALID_FIELD,
                             name,
-                            name + " must be among " + String.join(",", numbers.keySet()));
+                            name
+                                    + " must be among "
+                                    + String.join(",", EventNames.ALL)
+                                    + ","
+                                    + String.join(",", numbers.keySet()));
                 }
-                wanted.add(number);
             }
-            return Read.good(wanted);
+            return Read.good(new EventSelection(logged, business));
         }
 
         @Override

@@ -7,7 +7,6 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.TimeType;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 
 /** The fields of questions about the past, and of lists. */
@@ -48,6 +47,13 @@ public final class HistoryFields {
     public static final Field<Long> ACCOUNTS_CURSOR =
             Field.optionalQuery("cursor", FieldTypes.digits(1, Long.MAX_VALUE), "1");
 
+    /** The cursor of the list of holds: 63 bits in hexadecimal. */
+    public static final Field<String> HOLDS_CURSOR =
+            Field.optionalQuery(
+                    "cursor",
+                    FieldTypes.text("^[0-7]?[0-9a-f]{1,15}$", 16, FieldType.INVALID_FIELD),
+                    "1");
+
     /** The cut after which the events begin. */
     public static final Field<String> FROM_CUT =
             Field.optionalQuery("from", EventCut.TEXT_OR_NOW, "1:1,2:44");
@@ -64,8 +70,8 @@ public final class HistoryFields {
 
     public static final Field<String> ACCOUNT =
             Field.optionalQuery("account_id", WalletFields.ACCOUNT_ID.type(), "alice");
-    public static final Field<Set<Integer>> TYPES =
-            Field.optionalQuery("types", EventTypes.NAMES, "Transferred");
+    public static final Field<EventSelection> TYPES =
+            Field.optionalQuery("types", EventTypes.NAMES, "transfer.succeeded");
 
     public static final Field<List<String>> ACCOUNT_IDS =
             Field.body(
@@ -74,6 +80,9 @@ public final class HistoryFields {
                     "[\"alice\",\"bank\"]");
     public static final Field<List<String>> CUT =
             Field.optional("cut", EventCut.POSITIONS, "[\"1:4\"]");
+
+    public static final Field<Long> AT_TIME_MEMBER =
+            Field.optional("at_time", new TimeType(FieldType.INVALID_FIELD), TIME);
 
     private HistoryFields() {}
 

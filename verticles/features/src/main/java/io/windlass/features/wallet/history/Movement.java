@@ -1,99 +1,172 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.holds.BranchPaid;
-import io.windlass.features.wallet.holds.Hold;
 import io.windlass.features.wallet.holds.HoldEvent;
 import io.windlass.features.wallet.holds.LegsApplied;
+import io.windlass.features.wallet.ledger.AccountId;
+import io.windlass.features.wallet.ledger.AccountProfile;
+import io.windlass.features.wallet.ledger.Direction;
 import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.TransferNoted;
+import io.windlass.features.wallet.ledger.Transferred;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.CreditDecided;
+import io.windlass.features.wallet.saga.TransferEnded;
 import io.windlass.features.wallet.tcc.BranchEnded;
 import io.windlass.features.wallet.tcc.GroupEvent;
 import io.windlass.features.wallet.tcc.GroupHeard;
+import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.features.wallet.tcc.Share;
-import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 
 /**
- * A credit or debit of one account by an event.
+ * Money that has moved between two accounts: a transfer, a capture, or one leg of a group.
  *
- * @param account the account's id
- * @param amount minor units, negative for a debit
- * @param currency number of the currency
- * @param id of the transfer, the group or the hold that has moved it
- * @param counterparty the account on the other side
+ * @param transfer under the id of its transaction, with the note of its group
+ * @param leg its index in the group; 0 for a single payment
+ * @param sides the accounts that the event has posted it to
  */
-record Movement(String account, long amount, int currency, CommandId id, String counterparty) {
-    /** Returns the movements of a {@code PostingEvent}, in order. */
-    static List<Movement> of(Event<Wallets> event, Wallets state) {
-        if (event instanceof TransferNoted noted) {
-            Transfer moved = noted.cause().transfer();
-            return pair(moved, true);
+record Movement(Transfer transfer, int leg, Direction sides) {
+    /** The types of the events that post movements. */
+    static final Set<Integer> POSTING =
+            EventTypes.numbers(
+                    "Transferred",
+                    "TransferEnded",
+                    "CreditDecided",
+                    "TransferNoted",
+                    "HoldCaptured",
+                    "BranchPaid",
+                    "GroupMoved",
+                    "GroupHeard",
+                    "BranchEnded",
+                    "HoldGroupMoved",
+                    "PartEnded");
+
+    boolean debits() {
+        return sides != Direction.CREDIT;
+    }
+
+    boolean credits() {
+        return sides != Direction.DEBIT;
+    }
+
+    /** Its change of an account's balance in this event; 0 if there is none. */
+    long change(String accountId) {
+        if (debits() && transfer.from().text().equals(accountId)) {
+            return -transfer.amount();
+        }
+        return credits() && transfer.to().text().equals(accountId) ? transfer.amount() : 0;
+    }
+
+    /** The account on the other side. */
+    String counterparty(String accountId) {
+        return (transfer.from().text().equals(accountId) ? transfer.to() : transfer.from()).text();
+    }
+
+    /**
+     * The movements that an event completes. Over all partitions each movement comes once: at the
+     * end of its request, or, in a group with hold legs, where its payer is debited.
+     */
+    static List<Movement> completed(Event<Wallets> event, Wallets state) {
+        if (event instanceof GroupEvent.GroupEnded ended) {
+            return ended.hasMoved() ? of(ended.group()) : List.of();
+        }
+        return event instanceof GroupHeard || event instanceof BranchEnded
+                ? List.of()
+                : posted(event, state).stream().filter(Movement::debits).toList();
+    }
+
+    /** The legs of a group. */
+    static List<Movement> of(GroupTransfer group) {
+        List<Movement> legs = new ArrayList<>();
+        for (Leg leg : group.legs()) {
+            Transfer moved = leg.transfer();
+            legs.add(
+                    new Movement(
+                            moved.with(moved.note().within(group.first().note())),
+                            legs.size(),
+                            Direction.BOTH));
+        }
+        return legs;
+    }
+
+    /** The movements that an event posts to the accounts of its partition, in order. */
+    static List<Movement> posted(Event<Wallets> event, Wallets state) {
+        if (event instanceof Transferred || event instanceof TransferNoted) {
+            return single(((TransferEvent) event).transfer(state), Direction.BOTH);
+        }
+        if (event instanceof TransferEnded ended) {
+            return ended.hasMoved() ? single(ended.transfer(), Direction.DEBIT) : List.of();
+        }
+        if (event instanceof CreditDecided credit) {
+            return credit.to().isPresent()
+                    ? single(credit.cause().transfer(), Direction.CREDIT)
+                    : List.of();
         }
         if (event instanceof HoldEvent.HoldCaptured captured) {
-            Hold.Terms terms = captured.hold().terms();
-            String receiver = terms.to().isEmpty() ? captured.cause().to() : terms.to();
-            Transfer paid =
-                    Transfer.of(
-                            captured.cause().id(),
-                            terms.tenant(),
-                            terms.from(),
-                            receiver,
-                            captured.amount(),
-                            terms.currency());
-            return pair(paid, captured.to().isPresent());
+            return single(
+                    captured.paid(), captured.to().isPresent() ? Direction.BOTH : Direction.DEBIT);
         }
-        if (event instanceof BranchPaid paid) {
-            Share rest = paid.rest();
-            return paid.cause().paid() == 0
-                    ? List.of()
-                    : List.of(
-                            new Movement(
-                                    state.idOf(paid.to().handle()),
-                                    paid.cause().paid(),
-                                    rest.currency(),
-                                    rest.id(),
-                                    rest.counterparty()));
-        }
-        return shares(event).stream()
-                .map(
-                        share ->
-                                new Movement(
-                                        state.idOf(state.handleOf(share.account())),
-                                        share.amount(),
-                                        share.currency(),
-                                        share.id(),
-                                        share.counterparty()))
-                .toList();
+        return of(shares(event), state);
     }
 
-    /** The sides of a transfer that are in this partition. */
-    static List<Movement> pair(Transfer moved, boolean isWhole) {
-        String from = moved.from().text();
-        String to = moved.to().text();
-        int currency = moved.currency();
-        Movement out = new Movement(from, -moved.amount(), currency, moved.id(), to);
-        return isWhole
-                ? List.of(out, new Movement(to, moved.amount(), currency, moved.id(), from))
-                : List.of(out);
+    private static List<Movement> single(Transfer transfer, Direction sides) {
+        return List.of(new Movement(transfer, 0, sides));
     }
 
-    private static List<Share> shares(Event<Wallets> event) {
+    /** The two shares of a leg within one partition follow each other. */
+    private static List<Movement> of(List<Share> shares, Wallets state) {
+        List<Movement> all = new ArrayList<>();
+        for (Share share : shares) {
+            int last = all.size() - 1;
+            if (last >= 0 && all.get(last).leg == share.leg()) {
+                all.set(last, new Movement(all.get(last).transfer, share.leg(), Direction.BOTH));
+                continue;
+            }
+            AccountProfile account = state.find(share.account()).orElseThrow().profile();
+            AccountId own = new AccountId(state.idOf(account), share.account());
+            AccountId other = AccountId.of(account.tenant(), share.counterparty());
+            Transfer moved =
+                    new Transfer(
+                            share.id(),
+                            account.tenant(),
+                            share.gives() ? own : other,
+                            share.gives() ? other : own,
+                            Math.abs(share.amount()),
+                            share.currency(),
+                            share.note().within(shares.get(0).note()));
+            all.add(
+                    new Movement(
+                            moved,
+                            share.leg(),
+                            share.gives() ? Direction.DEBIT : Direction.CREDIT));
+        }
+        return all;
+    }
+
+    /** The sides of legs and captures that an event posts. Reads no rows. */
+    static List<Share> shares(Event<Wallets> event) {
         if (event instanceof GroupEvent.GroupMoved moved) {
             return Share.of(moved.group().legs(), Leg.HERE);
         }
-        Optional<LegsApplied> legs = LegsApplied.of(event);
-        if (legs.isPresent()) {
-            return legs.get().shares();
+        if (event instanceof BranchPaid paid && paid.cause().paid() > 0) {
+            // A capture of format 2 arrives under the id of its hold.
+            Share rest = paid.rest();
+            return paid.cause().shares().isEmpty()
+                    ? List.of(rest.less(rest.amount() - paid.cause().paid()))
+                    : paid.cause().shares();
         }
         if (event instanceof GroupHeard heard) {
             return heard.shares();
         }
-        return event instanceof BranchEnded ended && ended.cause().isConfirmed()
-                ? ended.shares()
-                : List.of();
+        if (event instanceof BranchEnded ended && ended.cause().isConfirmed()) {
+            return ended.shares();
+        }
+        return LegsApplied.of(event).map(LegsApplied::shares).orElse(List.of());
     }
 }

@@ -3,62 +3,56 @@ package io.windlass.features.wallet.history;
 import io.windlass.features.wallet.ledger.AccountProfile;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.saga.CreditDecided;
-import io.windlass.features.wallet.saga.TransferEnded;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Question;
-import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
-import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
- * The trial balance at a cut of the past. Each account gives the balance that its last event before
- * the cut has stored; the accounts between partitions give their present balance, less what was
- * booked since. A round does a bounded part of that in each partition. Used for one request.
+ * The trial balance at a moment of the past. Each account gives the balance that its last event
+ * before that moment has stored. A round does a bounded part of that in each partition. Used for
+ * one request.
  */
 public final class PastTrialBalance implements Verb.Gathering<Wallets> {
     private static final int ACCOUNTS_MAX = 500;
-    private static final int BOOKINGS_MAX = 5_000;
-    private static final long EVENTS_MAX = 200_000;
-    private static final Set<Integer> BOOKINGS =
-            EventTypes.numbers(
-                    "TransferEnded",
-                    "CreditDecided",
-                    "HoldCaptured",
-                    "BranchPaid",
-                    "GroupHeard",
-                    "BranchEnded",
-                    "HoldGroupMoved",
-                    "PartEnded");
 
     private final int tenant;
-    private final EventCut cut;
+    private final Read<Optional<PastCut>> read;
     private final SortedMap<Integer, Walk> walks = new TreeMap<>();
 
-    private PastTrialBalance(int tenant, EventCut cut) {
+    private PastTrialBalance(int tenant, Read<Optional<PastCut>> read) {
         this.tenant = tenant;
-        this.cut = cut;
+        this.read = read;
     }
 
-    /** Empty if the request names no cut. */
+    /** Empty if the request names no cut and no time. */
     public static Optional<Verb.Gathering<Wallets>> of(Request request) {
-        return request.find(HistoryFields.AT_CUT)
-                .map(text -> new PastTrialBalance(request.tenant(), EventCut.of(text)));
+        Read<Optional<PastCut>> read =
+                PastCut.of(
+                        request,
+                        request.find(HistoryFields.AT_CUT).map(EventCut::of),
+                        request.find(HistoryFields.AT_TIME));
+        return read instanceof Read.Good<Optional<PastCut>> good && good.value().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PastTrialBalance(request.tenant(), read));
+    }
+
+    private PastCut past() {
+        return ((Read.Good<Optional<PastCut>>) read).value().orElseThrow();
     }
 
     @Override
@@ -67,60 +61,54 @@ public final class PastTrialBalance implements Verb.Gathering<Wallets> {
     }
 
     private Finding<Wallets> ask(Wallets state, Moment now) {
-        long sequence = cut.sequence(now.partition());
-        if (sequence < 1 || sequence > now.sequence()) {
-            return new Finding.Found<>(
-                    unknown(
-                            "cut needs a position from "
-                                    + now.position(1)
-                                    + " to "
-                                    + now.position()));
-        }
-        return walks.computeIfAbsent(now.partition(), any -> new Walk(state, now)).step(state);
+        Optional<Answer> refusal =
+                read instanceof Read.Bad<?> bad ? Optional.of(bad.why()) : past().refusal(now);
+        return refusal.<Finding<Wallets>>map(Finding.Found::new)
+                .orElseGet(
+                        () ->
+                                walks.computeIfAbsent(now.partition(), any -> new Walk(state, now))
+                                        .step(state));
     }
 
     @Override
     public Optional<Answer> answer() {
-        if (!walks.keySet().equals(cut.sequences().keySet())) {
-            return Optional.of(unknown("cut may name only the partitions " + walks.keySet()));
+        if (past().cut()
+                .filter(cut -> !walks.keySet().equals(cut.sequences().keySet()))
+                .isPresent()) {
+            return Optional.of(
+                    new Malformed(
+                            Malformed.UNKNOWN_POSITION,
+                            HistoryFields.AT_CUT.name(),
+                            "cut may name only the partitions " + walks.keySet()));
         }
         if (!walks.values().stream().allMatch(Walk::isDone)) {
             return Optional.empty();
         }
         return Optional.of(
-                new TrialBalance(tenant)
-                        .join(walks.values().stream().map(walk -> walk.sums).toList()));
-    }
-
-    private static Answer unknown(String detail) {
-        return new Malformed(Malformed.UNKNOWN_POSITION, HistoryFields.AT_CUT.name(), detail);
+                new TrialBalance(tenant).join(walks.values().stream().map(Walk::sums).toList()));
     }
 
     /** The progress in one partition. */
     private final class Walk {
         private final TrialBalance.Part sums;
+        private final PastTransit transit;
         private final long accounts;
-        private final long lastEvent;
         private long nextAccount = 1;
-        private long nextEvent;
+        private long sequence;
 
         Walk(Wallets state, Moment now) {
-            this.sums = new TrialBalance.Part(now.partition(), cut.sequence(now.partition()));
+            this.sums = new TrialBalance.Part(now.partition(), 0);
+            this.transit = new PastTransit(tenant, state, now);
             this.accounts = state.accountCount();
-            this.nextEvent = sums.sequence() + 1;
-            state.crossings()
-                    .forEachTransit(
-                            row -> {
-                                if (row.tenant() == tenant) {
-                                    sums.addTransit(state.currency(row.currency()), row.balance());
-                                }
-                            });
-            // Without an account with another partition, no event has booked anything there.
-            this.lastEvent = sums.lines().isEmpty() ? 0 : now.sequence();
         }
 
         boolean isDone() {
-            return nextAccount > accounts && nextEvent > lastEvent;
+            return nextAccount > accounts && transit.isDone();
+        }
+
+        TrialBalance.Part sums() {
+            transit.sums().forEach(sums::addTransit);
+            return new TrialBalance.Part(sums.partition(), sequence, sums.lines());
         }
 
         Finding<Wallets> step(Wallets state) {
@@ -135,23 +123,12 @@ public final class PastTrialBalance implements Verb.Gathering<Wallets> {
 
         private Function<Wallets, Finding<Wallets>> read(
                 LoggedEvents<Wallets> log, List<WalletAccount> some) {
+            sequence = sequence == 0 ? past().sequence(log) : sequence;
             Map<AccountProfile, Long> balances = new LinkedHashMap<>();
             for (WalletAccount account : some) {
                 posted(log, account).ifPresent(posted -> balances.put(account.profile(), posted));
             }
-            List<LoggedEvents.Logged<Wallets>> bookings = new ArrayList<>();
-            long next = nextEvent;
-            while (next <= Math.min(lastEvent, nextEvent + EVENTS_MAX)
-                    && bookings.size() < BOOKINGS_MAX) {
-                next =
-                        log.readOn(
-                                next,
-                                BOOKINGS_MAX,
-                                type -> !BOOKINGS.contains(type),
-                                bookings::add);
-            }
-            bookings.removeIf(logged -> logged.moment().sequence() > lastEvent);
-            nextEvent = next;
+            Consumer<Wallets> undo = transit.read(log, sequence);
             nextAccount += ACCOUNTS_MAX;
             return state -> {
                 balances.forEach(
@@ -160,41 +137,17 @@ public final class PastTrialBalance implements Verb.Gathering<Wallets> {
                                         state.currency(account.currency()),
                                         account.kind(),
                                         posted));
-                bookings.forEach(logged -> undo(logged.event(), state));
+                undo.accept(state);
                 return new Finding.Found<>(PartitionParts.KEPT);
             };
         }
 
         private Optional<Long> posted(LoggedEvents<Wallets> log, WalletAccount account) {
-            return account.lastSequence() <= sums.sequence()
+            return account.lastSequence() <= sequence
                     ? Optional.of(account.standing().posted())
                     : new AccountTrail(log, account)
-                            .until(sums.sequence())
+                            .until(sequence)
                             .map(stop -> stop.step().posted());
         }
-
-        /**
-         * Reverses the in-transit booking of an event, which is the opposite of its postings here.
-         */
-        private void undo(Event<Wallets> event, Wallets state) {
-            List<AccountStep> steps = AccountStep.all(event);
-            if (steps.isEmpty()
-                    || state.account(steps.get(0).handle()).profile().tenant() != tenant) {
-                return;
-            }
-            for (Movement moved : movements(event, state)) {
-                sums.addTransit(
-                        state.currency(moved.currency()), BigInteger.valueOf(moved.amount()));
-            }
-        }
-    }
-
-    private static List<Movement> movements(Event<Wallets> event, Wallets state) {
-        if (event instanceof TransferEnded ended) {
-            return ended.hasMoved() ? Movement.pair(ended.transfer(), false) : List.of();
-        }
-        return event instanceof CreditDecided credit
-                ? Movement.pair(credit.cause().transfer(), true).subList(1, 2)
-                : Movement.of(event, state);
     }
 }

@@ -1,9 +1,11 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Timestamps;
 import io.windlass.features.wallet.history.AccountTrail.Stop;
 import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.WalletAccount;
+import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
@@ -39,15 +41,17 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
      * A page.
      *
      * @param opening the balance at the beginning, and when that was
-     * @param rows in the order asked for
+     * @param rows in the order asked for, more than fit if there are
      * @param closing the balance at the end, and when that was
-     * @param next where the next page begins
+     * @param until the last sequence of the statement
+     * @param next the version of the first event that was not read, if there is one
      */
     private record Page(
             Balance opening,
             List<StatementRow> rows,
             Balance closing,
-            Optional<StatementCursor> next) {}
+            long until,
+            Optional<Long> next) {}
 
     private record Balance(long posted, long atNanos) {
         Document document(Currency currency) {
@@ -99,6 +103,7 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
         Page page =
                 page(
                         trail,
+                        account.profile().name(),
                         new Balance(posted(before), openingNanos),
                         new Balance(posted(last), closingNanos),
                         before.map(Stop::version).orElse(0L) + 1,
@@ -112,7 +117,13 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
     }
 
     private Page page(
-            AccountTrail trail, Balance opening, Balance closing, long low, long high, long until) {
+            AccountTrail trail,
+            Id128 name,
+            Balance opening,
+            Balance closing,
+            long low,
+            long high,
+            long until) {
         List<StatementRow> rows = new ArrayList<>();
         boolean descending = place.descending();
         long next = place.next() == 0 ? (descending ? high : low) : place.next();
@@ -121,19 +132,16 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
             int wanted = Math.max(EVENTS_MIN, limit + 1 - rows.size());
             long first = descending ? Math.max(low, next - wanted + 1) : next;
             long last = descending ? next : Math.min(high, next + wanted - 1);
-            rows.addAll(rows(trail, first, last));
+            rows(trail, first, last).stream().filter(row -> row.isShown(name)).forEach(rows::add);
             read += wanted;
             next = descending ? first - 1 : last + 1;
         }
-        if (rows.size() > limit) {
-            next = rows.get(limit).version();
-        }
-        boolean hasNext = low <= next && next <= high;
         return new Page(
                 opening,
-                rows.subList(0, Math.min(limit, rows.size())),
+                rows,
                 closing,
-                hasNext ? Optional.of(place.at(until, next)) : Optional.empty());
+                until,
+                low <= next && next <= high ? Optional.of(next) : Optional.empty());
     }
 
     /** The rows for versions {@code first} to {@code last}, in the requested order. */
@@ -143,10 +151,7 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
         while (stop.version() >= first) {
             Optional<Stop> earlier =
                     stop.version() == 1 ? Optional.empty() : Optional.of(trail.before(stop));
-            StatementRow row = StatementRow.of(stop, earlier);
-            if (row.isShown()) {
-                rows.add(row);
-            }
+            rows.add(StatementRow.of(stop, earlier));
             if (earlier.isEmpty()) {
                 break;
             }
@@ -158,16 +163,39 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
         return rows;
     }
 
+    /** Adds the lines that fit; returns where the next page begins. */
+    private Optional<StatementCursor> fill(
+            List<Document> shown, Page page, Currency currency, Wallets state) {
+        for (StatementRow row : page.rows) {
+            List<Document> lines = new ArrayList<>();
+            long balance = row.before();
+            for (StatementRow.Line line : row.lines(accountId, currency, state)) {
+                balance += line.change();
+                lines.add(
+                        place.descending() ? 0 : lines.size(),
+                        line.document(currency.format(balance)));
+            }
+            for (int i = row.version() == place.next() ? place.skipped() : 0;
+                    i < lines.size();
+                    i++) {
+                if (shown.size() == limit) {
+                    return Optional.of(place.at(page.until, row.version(), i));
+                }
+                shown.add(lines.get(i));
+            }
+        }
+        return page.next.map(version -> place.at(page.until, version, 0));
+    }
+
     private Document document(Page page, WalletAccount account, Wallets state) {
         Currency currency = state.currency(account.profile().currency());
-        List<Document> rows =
-                page.rows.stream().map(row -> row.document(accountId, currency, state)).toList();
-        Optional<String> next = page.next.map(StatementCursor::text);
+        List<Document> rows = new ArrayList<>();
+        Optional<String> next = fill(rows, page, currency, state).map(StatementCursor::text);
         return out -> {
             out.object("opening", page.opening.document(currency));
             out.list("rows", rows);
             out.object("closing", page.closing.document(currency));
-            StatementRow.textOrNull(out, "next_cursor", next);
+            WalletDocuments.textOrNull(out, "next_cursor", next);
         };
     }
 }

@@ -19,10 +19,17 @@ import java.util.Optional;
  * @param fromNanos the start time, inclusive
  * @param toNanos the end time, exclusive; {@link #NO_END} for none
  * @param until the last sequence included; 0 for the newest when the first page is read
- * @param next the version of the next row; 0 for the first one
+ * @param next the version of the next event; 0 for the first one
+ * @param skipped the lines of that event that earlier pages have shown, at most 63
  */
 public record StatementCursor(
-        long account, boolean descending, long fromNanos, long toNanos, long until, long next) {
+        long account,
+        boolean descending,
+        long fromNanos,
+        long toNanos,
+        long until,
+        long next,
+        int skipped) {
     static final long NO_END = Long.MAX_VALUE;
     private static final int BYTES = 1 + 5 * Long.BYTES;
 
@@ -45,7 +52,7 @@ public record StatementCursor(
         long to = request.find(HistoryFields.TO).orElse(NO_END);
         boolean descending = request.find(HistoryFields.ORDER).orElse("asc").equals("desc");
         return from < to
-                ? Read.good(new StatementCursor(account, descending, from, to, 0, 0))
+                ? Read.good(new StatementCursor(account, descending, from, to, 0, 0, 0))
                 : bad(HistoryFields.TO.name(), "to must be later than from");
     }
 
@@ -54,12 +61,12 @@ public record StatementCursor(
     }
 
     /** The cursor of the page that starts at {@code version}. */
-    StatementCursor at(long newest, long version) {
-        return new StatementCursor(account, descending, fromNanos, toNanos, newest, version);
+    StatementCursor at(long newest, long version, int lines) {
+        return new StatementCursor(account, descending, fromNanos, toNanos, newest, version, lines);
     }
 
     String text() {
-        Sink sink = new Sink(BYTES).u8(descending ? 1 : 0);
+        Sink sink = new Sink(BYTES).u8((descending ? 1 : 0) | skipped << 1);
         sink.u64(account).u64(fromNanos).u64(toNanos).u64(until).u64(next);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(sink.toBytes());
     }
@@ -71,16 +78,17 @@ public record StatementCursor(
                 return Optional.empty();
             }
             Source source = new Source(bytes);
-            boolean descending = source.u8() == 1;
+            int flags = source.u8();
             return Optional.of(
                             new StatementCursor(
                                     source.u64(),
-                                    descending,
+                                    (flags & 1) != 0,
                                     source.u64(),
                                     source.u64(),
                                     source.u64(),
-                                    source.u64()))
-                    .filter(cursor -> cursor.until > 0 && cursor.next > 0);
+                                    source.u64(),
+                                    flags >> 1))
+                    .filter(cursor -> cursor.skipped > 0 || (cursor.until > 0 && cursor.next > 0));
         } catch (IllegalArgumentException notBase64) {
             return Optional.empty();
         }

@@ -1,17 +1,16 @@
 package io.windlass.features.wallet.history;
 
-import io.windlass.base.wire.Timestamps;
+import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.history.AccountTrail.Stop;
 import io.windlass.features.wallet.ledger.Currency;
-import io.windlass.features.wallet.ledger.PostingEvent;
-import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.Direction;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.TransferEvent;
+import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.saga.CreditDecided;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.query.LoggedEvents;
-import io.windlass.kernel.rule.Event;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,72 +23,95 @@ import java.util.Optional;
  * @param after the posted balance after it
  */
 record StatementRow(long version, LoggedEvents.Logged<Wallets> logged, long before, long after) {
+    /**
+     * A line of a statement: a movement, or an event as a whole.
+     *
+     * @param change of the posted balance
+     * @param head the members before the balance, which for a striped account is that of all
+     *     stripes
+     * @param tail the members behind it
+     */
+    record Line(long change, Document head, Document tail) {
+        Document document(String balanceAfter) {
+            return out -> {
+                head.write(out);
+                out.text("balance_after", balanceAfter);
+                tail.write(out);
+            };
+        }
+    }
+
     /** The row of an event; {@code earlier} is the account's event before it, if there is one. */
     static StatementRow of(Stop stop, Optional<Stop> earlier) {
         long before = earlier.map(stopBefore -> stopBefore.step().posted()).orElse(0L);
         return new StatementRow(stop.version(), stop.logged(), before, stop.step().posted());
     }
 
-    /** Whether it belongs to a statement: it has moved money, or opened the account. */
-    boolean isShown() {
-        return before != after || version == 1;
+    /** Whether it belongs to the statement of {@code account}: it has moved money, or opened it. */
+    boolean isShown(Id128 account) {
+        return before != after
+                || version == 1
+                || Movement.shares(logged.event()).stream()
+                        .anyMatch(share -> share.account().equals(account));
     }
 
-    /** Renders the row from the perspective of {@code accountId}. */
-    Document document(String accountId, Currency currency, Wallets state) {
-        return withBalance(movement(accountId, currency, state), currency.format(after));
+    /** One line for each movement of the account, or that of its opening. */
+    List<Line> lines(String accountId, Currency currency, Wallets state) {
+        return version == 1
+                ? List.of(whole(accountId, currency, state))
+                : movements(accountId, state).stream()
+                        .map(
+                                moved ->
+                                        line(
+                                                moved.change(accountId),
+                                                List.of(moved),
+                                                accountId,
+                                                currency))
+                        .toList();
     }
 
-    /** Completes a {@link #movement}. */
-    static Document withBalance(Document movement, String balanceAfter) {
-        return out -> {
-            movement.write(out);
-            out.text("balance_after", balanceAfter);
-        };
-    }
-
-    /** The row without its balance, which for a striped account is that of all stripes. */
-    Document movement(String accountId, Currency currency, Wallets state) {
+    /** The event as one line, with the sum of its movements. */
+    Line whole(String accountId, Currency currency, Wallets state) {
         List<Movement> moved = movements(accountId, state);
-        Optional<String> id = moved.stream().findFirst().map(one -> one.id().words());
-        List<String> others = moved.stream().map(Movement::counterparty).distinct().toList();
-        Optional<String> counterparty =
-                others.size() == 1 ? Optional.of(others.get(0)) : Optional.empty();
-        // Cannot overflow: one event moves at most 2^63-1.
-        long change = after - before;
-        return out -> {
-            out.text("position", logged.moment().position());
-            out.text("time", Timestamps.format(logged.moment().timeNanos()));
-            out.text("type", logged.name());
-            textOrNull(out, "transaction_id", id);
-            textOrNull(out, "counterparty", counterparty);
-            out.text("amount", currency.format(Math.abs(change)));
-            out.text("direction", change < 0 ? "debit" : "credit");
-        };
-    }
-
-    /** The event's movements on this account. */
-    private List<Movement> movements(String accountId, Wallets state) {
-        Event<Wallets> event = logged.event();
-        List<Movement> all =
-                event instanceof PostingEvent
-                        ? Movement.of(event, state)
-                        : transfer(event, state)
-                                .map(moved -> Movement.pair(moved, true))
-                                .orElse(List.of());
-        return all.stream().filter(one -> one.account().equals(accountId)).toList();
-    }
-
-    private static Optional<Transfer> transfer(Event<Wallets> event, Wallets state) {
-        if (event instanceof CreditDecided credit) {
-            return Optional.of(credit.cause().transfer());
+        if (moved.isEmpty() && logged.event() instanceof TransferEvent step && !step.isGroup()) {
+            moved = List.of(new Movement(step.transfer(state), 0, Direction.DEBIT));
         }
-        return event instanceof TransferEvent transfer
-                ? Optional.of(transfer.transfer(state))
-                : Optional.empty();
+        // Cannot overflow: one event moves at most 2^63-1.
+        return line(after - before, moved, accountId, currency);
     }
 
-    static void textOrNull(DocumentWriter out, String name, Optional<String> text) {
-        text.ifPresentOrElse(value -> out.text(name, value), () -> out.absent(name));
+    private List<Movement> movements(String accountId, Wallets state) {
+        return Movement.posted(logged.event(), state).stream()
+                .filter(moved -> moved.change(accountId) != 0)
+                .toList();
+    }
+
+    private Line line(long change, List<Movement> moved, String accountId, Currency currency) {
+        Optional<Movement> first = moved.stream().findFirst();
+        List<String> others =
+                moved.stream().map(one -> one.counterparty(accountId)).distinct().toList();
+        Note note = first.map(one -> one.transfer().note()).orElse(Note.NONE);
+        Document head =
+                out -> {
+                    WalletDocuments.moment(out, logged.moment());
+                    out.text("type", logged.name());
+                    WalletDocuments.textOrNull(
+                            out, "transaction_id", first.map(one -> one.transfer().id().words()));
+                    WalletDocuments.textOrNull(
+                            out,
+                            "counterparty",
+                            others.size() == 1 ? Optional.of(others.get(0)) : Optional.empty());
+                    out.text("amount", currency.format(Math.abs(change)));
+                    out.text("direction", change < 0 ? "debit" : "credit");
+                };
+        return new Line(
+                change,
+                head,
+                out -> {
+                    out.text("description", note.description());
+                    out.number("leg", first.map(Movement::leg).orElse(0));
+                    WalletDocuments.textOrNull(
+                            out, "value_date", note.valueDate().map(LocalDate::toString));
+                });
     }
 }

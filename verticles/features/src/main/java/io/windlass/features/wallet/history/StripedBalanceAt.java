@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.ledger.Balances;
+import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
@@ -33,7 +34,8 @@ public final class StripedBalanceAt implements Verb.Gathering<Wallets> {
     private Answer missing = Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND);
 
     /** A stripe with its newest event at that time, and the moments of its last two events. */
-    private record Part(StripeSum sum, Document event, Moment last, Optional<Moment> earlier) {}
+    private record Part(
+            StripeSum sum, StatementRow.Line event, Moment last, Optional<Moment> earlier) {}
 
     /** {@code then} is empty for the newest events; {@code explains} adds the last event. */
     public StripedBalanceAt(
@@ -92,7 +94,7 @@ public final class StripedBalanceAt implements Verb.Gathering<Wallets> {
         parts.add(
                 new Part(
                         sum,
-                        row.movement(accountId, sum.currency(), state),
+                        row.whole(accountId, sum.currency(), state),
                         row.logged().moment(),
                         found.earlier().map(stop -> stop.logged().moment())));
         return sum;
@@ -129,8 +131,8 @@ public final class StripedBalanceAt implements Verb.Gathering<Wallets> {
         String balance = sum.currency().format(sum.sum(Balances::posted));
         return out -> {
             sum.write(out);
-            out.object("event", StatementRow.withBalance(newest.event, balance));
-            StatementRow.textOrNull(out, "previous_position", previous);
+            out.object("event", newest.event.document(balance));
+            WalletDocuments.textOrNull(out, "previous_position", previous);
         };
     }
 }

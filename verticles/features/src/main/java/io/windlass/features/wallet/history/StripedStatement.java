@@ -4,6 +4,7 @@ import io.windlass.features.wallet.history.AccountTrail.Stop;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.WalletAccount;
+import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -18,6 +19,7 @@ import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +29,8 @@ import java.util.function.Function;
  * A page of the statement of a striped account: the events of all stripes merged by time, each with
  * the sum of all stripes after it. Used for one request.
  *
- * <p>Its {@link StatementCursor} names the last event of the page before: {@code until} is the
- * time, {@code next} the partition and the sequence.
+ * <p>Its {@link StatementCursor} names the last event that earlier pages have shown in full: {@code
+ * until} is the time, {@code next} the partition and the sequence.
  */
 public final class StripedStatement implements Verb.Gathering<Wallets> {
     /** The order of events of several partitions. */
@@ -54,7 +56,7 @@ public final class StripedStatement implements Verb.Gathering<Wallets> {
     private long newestNanos;
 
     /** An event; {@code endsPage} if its stripe has further events that were not read. */
-    private record Row(Moment moment, long change, Optional<Document> shown, boolean endsPage) {}
+    private record Row(Moment moment, List<StatementRow.Line> lines, boolean endsPage) {}
 
     private StripedStatement(Request request, StatementCursor place) {
         this.account = AccountId.of(request.tenant(), request.get(WalletFields.ACCOUNT_ID));
@@ -135,16 +137,14 @@ public final class StripedStatement implements Verb.Gathering<Wallets> {
         int farthest = place.descending() ? events.size() - 1 : 0;
         for (int i = 0; i < events.size(); i++) {
             StatementRow event = events.get(i);
-            Optional<Document> shown =
-                    event.isShown() && (isHome || event.version() > 1)
-                            ? currency.map(money -> event.movement(account.text(), money, state))
-                            : Optional.empty();
-            rows.add(
-                    new Row(
-                            event.logged().moment(),
-                            event.after() - event.before(),
-                            shown,
-                            hasMore && i == farthest));
+            List<StatementRow.Line> lines = new ArrayList<>();
+            if (isHome || event.version() > 1) {
+                lines.addAll(event.lines(account.text(), currency.orElseThrow(), state));
+            }
+            if (place.descending()) {
+                Collections.reverse(lines);
+            }
+            rows.add(new Row(event.logged().moment(), lines, hasMore && i == farthest));
         }
     }
 
@@ -162,7 +162,7 @@ public final class StripedStatement implements Verb.Gathering<Wallets> {
             return Optional.of(Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND));
         }
         List<Document> page = new ArrayList<>();
-        Optional<String> next = merge(page).map(this::cursor);
+        Optional<String> next = merge(page).map(StatementCursor::text);
         Document first = balance(opening, Math.max(place.fromNanos(), openedNanos));
         Document last = balance(closing, endNanos());
         return Optional.of(
@@ -171,26 +171,33 @@ public final class StripedStatement implements Verb.Gathering<Wallets> {
                             out.object("opening", first);
                             out.list("rows", page);
                             out.object("closing", last);
-                            StatementRow.textOrNull(out, "next_cursor", next);
+                            WalletDocuments.textOrNull(out, "next_cursor", next);
                         }));
     }
 
-    /** Fills the page; returns its last event if another page follows. */
-    private Optional<Moment> merge(List<Document> page) {
+    /** Fills the page; returns where the next one begins. */
+    private Optional<StatementCursor> merge(List<Document> page) {
         rows.sort(Comparator.comparing(Row::moment, place.descending() ? ORDER.reversed() : ORDER));
-        Optional<Moment> last = Optional.empty();
+        long until = place.until();
+        long position = place.next();
+        int skipped = place.skipped();
         for (Row row : rows) {
-            if (page.size() == limit && row.shown.isPresent()) {
-                return last;
+            for (int i = 0; i < row.lines.size(); i++) {
+                if (page.size() == limit) {
+                    return Optional.of(cursor(until, position, i));
+                }
+                BigInteger change = BigInteger.valueOf(row.lines.get(i).change());
+                BigInteger after = place.descending() ? balance : balance.add(change);
+                balance = place.descending() ? balance.subtract(change) : after;
+                if (i >= skipped) {
+                    page.add(row.lines.get(i).document(currency.orElseThrow().format(after)));
+                }
             }
-            BigInteger change = BigInteger.valueOf(row.change);
-            BigInteger after = place.descending() ? balance : balance.add(change);
-            balance = place.descending() ? balance.subtract(change) : after;
-            String text = currency.orElseThrow().format(after);
-            row.shown.ifPresent(movement -> page.add(StatementRow.withBalance(movement, text)));
-            last = Optional.of(row.moment);
+            skipped = 0;
+            until = row.moment.timeNanos();
+            position = (long) row.moment.partition() << SEQUENCE_BITS | row.moment.sequence();
             if (row.endsPage) {
-                return last;
+                return Optional.of(cursor(until, position, 0));
             }
         }
         return Optional.empty();
@@ -201,16 +208,15 @@ public final class StripedStatement implements Verb.Gathering<Wallets> {
         return Math.min(place.toNanos(), newestNanos + 1);
     }
 
-    private String cursor(Moment last) {
-        long position = (long) last.partition() << SEQUENCE_BITS | last.sequence();
+    private StatementCursor cursor(long until, long position, int skipped) {
         return new StatementCursor(
-                        place.account(),
-                        place.descending(),
-                        place.fromNanos(),
-                        endNanos(),
-                        last.timeNanos(),
-                        position)
-                .text();
+                place.account(),
+                place.descending(),
+                place.fromNanos(),
+                endNanos(),
+                until,
+                position,
+                skipped);
     }
 
     private Document balance(BigInteger posted, long atNanos) {

@@ -5,7 +5,6 @@ import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.PostingEvent;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.tcc.Branch;
 import io.windlass.features.wallet.tcc.Share;
 import io.windlass.features.wallet.tcc.TccGroups;
 import io.windlass.kernel.answer.Answer;
@@ -30,11 +29,7 @@ public record BranchPaid(PayBranch cause, Share rest, Posting to)
         state.channels().receive(cause.arrival());
         state.post(to, moment.sequence());
         state.crossings().book(coordinator, cause.tenant(), rest.currency(), -cause.paid());
-        if (rest.amount() == 0) {
-            TccGroups.of(state).forget(cause.id());
-        } else {
-            TccGroups.of(state).keep(new Branch(cause.id(), List.of(rest), false));
-        }
+        TccGroups.of(state).expect(cause.id(), rest);
     }
 
     /** Returns an empty acknowledgement to the sending partition. */

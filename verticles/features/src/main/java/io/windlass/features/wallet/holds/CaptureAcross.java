@@ -28,10 +28,16 @@ public record CaptureAcross(HoldCommand.CaptureHold capture, int payer, int rece
         implements WalletCommand, LastingCommand<Wallets> {
     @Override
     public Outcome<Wallets> decide(Wallets state, Moment moment) {
-        return capture.decide(
+        return capture.named(
                 state,
                 moment,
-                hold -> capture.decide(state, hold, () -> begin(state, hold, moment)));
+                () ->
+                        capture.decide(
+                                state,
+                                moment,
+                                hold ->
+                                        capture.decide(
+                                                state, hold, () -> begin(state, hold, moment))));
     }
 
     private Outcome<Wallets> begin(Wallets state, Hold hold, Moment moment) {
@@ -61,7 +67,8 @@ public record CaptureAcross(HoldCommand.CaptureHold capture, int payer, int rece
                         0,
                         0,
                         new HoldLeg.Terms(target.holdId(), 0, capture.amount(), capture.isFinal()));
-        return new HoldGroup(capture.id(), target.tenant(), List.of(leg), true);
+        return new HoldGroup(
+                capture.id(), target.tenant(), List.of(leg.with(capture.note())), true);
     }
 
     @Override

@@ -53,7 +53,8 @@ public sealed interface CaptureEvent extends WalletEvent, RecordEvent<Wallets> {
 
         @Override
         public void evolve(Wallets state, Moment moment) {
-            OpenHoldGroup.Capture capture = new OpenHoldGroup.Capture(request(), remaining, 0, 0);
+            OpenHoldGroup.Capture capture =
+                    new OpenHoldGroup.Capture(OpenHoldGroup.Wish.of(request()), remaining, 0, 0);
             OpenHoldGroup.of(
                             cause.id(),
                             cause.group(),
@@ -86,7 +87,7 @@ public sealed interface CaptureEvent extends WalletEvent, RecordEvent<Wallets> {
             implements CaptureEvent, EndingEvent<Wallets> {
         @Override
         public HoldCommand.CaptureHold request() {
-            return open.capture().orElseThrow().request();
+            return open.capture().orElseThrow().wish().request(open.group().note());
         }
 
         @Override

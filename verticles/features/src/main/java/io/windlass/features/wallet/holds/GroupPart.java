@@ -69,7 +69,11 @@ public record GroupPart(
     /** The holds that the try has claimed. */
     List<Hold.Id> claims() {
         return legs.stream()
-                .filter(leg -> !id.isReceiving && leg.op() != HoldLeg.Op.TRANSFER)
+                .filter(
+                        leg ->
+                                !id.isReceiving
+                                        && leg.op() != HoldLeg.Op.TRANSFER
+                                        && !leg.funds(id.partition))
                 .map(leg -> leg.holdKey(tenant))
                 .distinct()
                 .toList();

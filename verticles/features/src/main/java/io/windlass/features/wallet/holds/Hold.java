@@ -43,6 +43,17 @@ public record Hold(
             return new Id(Wallets.name(tenant, account), hold.value());
         }
 
+        /** The place of a hold in lists: 31 bits of its account, then 32 of its id. */
+        public long order() {
+            return first(account)
+                    | Hashes.mix(hold.high() ^ Hashes.mix(hold.low())) >>> Integer.SIZE;
+        }
+
+        /** The lowest {@link #order} of an account's holds. */
+        public static long first(Id128 account) {
+            return account.high() >>> 33 << Integer.SIZE;
+        }
+
         /** The id of this hold's branch in the receiver's partition. */
         OpenGroup.Id group() {
             return new OpenGroup.Id(account, hold);
@@ -52,7 +63,7 @@ public record Hold(
          * The deduplication scope of capture and void ids. As an id within that scope it marks the
          * end of the hold, so clients may not use it.
          */
-        Id128 scope() {
+        public Id128 scope() {
             return Hashes.sha256Of128(new Sink(ID_BYTES).u128(account).u128(hold).toBytes());
         }
     }
@@ -120,6 +131,11 @@ public record Hold(
     /** Returns a copy whose receiver is in {@code newPartition}. */
     Hold in(int newPartition) {
         return new Hold(id, terms, expiresAtNanos, captured, remaining, newPartition);
+    }
+
+    /** Returns the hold as it was before any capture or release. */
+    public Hold asPlaced() {
+        return new Hold(id, terms, expiresAtNanos, 0, terms.amount, partition);
     }
 
     boolean isAcross() {

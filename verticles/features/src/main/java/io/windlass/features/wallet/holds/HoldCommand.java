@@ -1,10 +1,17 @@
 package io.windlass.features.wallet.holds;
 
+import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Amounts;
+import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.Denial;
+import io.windlass.features.wallet.ledger.IdClaim;
+import io.windlass.features.wallet.ledger.Metadata;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.Refusal;
 import io.windlass.features.wallet.ledger.Transfer;
@@ -52,7 +59,7 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
      * @param holdId its id
      */
     record Target(int tenant, String from, CommandId holdId) {
-        Hold.Id key() {
+        public Hold.Id key() {
             return Hold.Id.of(tenant, from, holdId);
         }
     }
@@ -138,6 +145,8 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
      * @param amount decimal text, because only the partition knows the currency; empty for all
      * @param isFinal whether the rest is released
      * @param isAcross whether {@code to} is in another partition
+     * @param note stored only if it is not empty, which the value 2 in the byte of {@code isAcross}
+     *     tells
      */
     @Message(value = 0x0111, format = 2)
     record CaptureHold(
@@ -146,8 +155,89 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
             String to,
             String amount,
             boolean isFinal,
-            boolean isAcross)
+            boolean isAcross,
+            Note note)
             implements HoldCommand {
+        private static final int NOTED = 2;
+
+        @Override
+        public void write(Sink sink) {
+            sink.u32(target.tenant())
+                    .text(target.from())
+                    .u128(target.holdId().value())
+                    .text(target.holdId().text());
+            sink.u128(id.value()).text(id.text()).text(to).text(amount).u8(isFinal ? 1 : 0);
+            sink.u8((isAcross ? 1 : 0) | (note.isEmpty() ? 0 : NOTED));
+            if (!note.isEmpty()) {
+                note.write(sink);
+            }
+        }
+
+        static CaptureHold read(Source source) {
+            Target target =
+                    new Target(
+                            source.u32(),
+                            source.text(),
+                            new CommandId(source.u128(), source.text()));
+            CommandId id = new CommandId(source.u128(), source.text());
+            String to = source.text();
+            String amount = source.text();
+            boolean isFinal = source.u8() != 0;
+            int flags = source.u8();
+            return new CaptureHold(
+                    target,
+                    id,
+                    to,
+                    amount,
+                    isFinal,
+                    (flags & 1) != 0,
+                    (flags & NOTED) == 0 ? Note.NONE : Note.read(source));
+        }
+
+        @Override
+        public int bytes() {
+            return note.hasText() ? Metadata.COMMAND_BYTES : HoldCommand.super.bytes();
+        }
+
+        @Override
+        public long touch(Wallets state) {
+            Id128 payer = Wallets.name(target.tenant(), target.from());
+            return HoldCommand.super.touch(state)
+                    ^ state.needId(IdClaim.Scope.CAPTURES.of(payer), id.value())
+                    ^ state.needId(IdClaim.Scope.AMBIGUOUS_CAPTURES.of(payer), id.value());
+        }
+
+        @Override
+        public Outcome<Wallets> decide(Wallets state, Moment moment) {
+            return named(state, moment, () -> HoldCommand.super.decide(state, moment));
+        }
+
+        /**
+         * Decides {@code capture} with a claim that finds it by its payer and id. A second hold
+         * with the same capture id marks the id as ambiguous; captures of format 2 have no claim.
+         */
+        Outcome<Wallets> named(Wallets state, Moment moment, Supplier<Outcome<Wallets>> capture) {
+            Hold.Id hold = target.key();
+            IdClaim claim =
+                    new IdClaim(hold.account(), id.value(), hold.scope(), moment.partition());
+            return note.hasDetails()
+                    ? ClaimIds.ofCapture(claim, state).before(state, capture)
+                    : capture.get();
+        }
+
+        /** The payment of {@code units} from {@code hold}. */
+        public Transfer payment(Hold hold, long units) {
+            Hold.Terms terms = hold.terms();
+            return Transfer.of(
+                            id,
+                            terms.tenant(),
+                            terms.from(),
+                            to.isEmpty() ? terms.to() : to,
+                            units,
+                            terms.currency())
+                    .with(note.paidBy(terms.holdId().words()));
+        }
+
         @Override
         public Outcome<Wallets> decide(Wallets state, Hold hold) {
             return decide(state, hold, () -> refuse(hold, WalletRejection.DESTINATION_NOT_FOUND));
@@ -249,6 +339,7 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
                 differs.add("amount");
             }
             differs.compare("final", isFinal, capture.isFinal);
+            note.compare(capture.note, differs);
         }
 
         private boolean isSameAmount(CaptureHold other) {

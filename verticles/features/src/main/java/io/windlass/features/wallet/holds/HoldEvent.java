@@ -6,9 +6,12 @@ import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.PostingEvent;
 import io.windlass.features.wallet.ledger.Refusal;
+import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.tcc.Leg;
+import io.windlass.features.wallet.tcc.Share;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Message;
@@ -132,11 +135,20 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
             Posting from,
             Optional<Posting> to)
             implements HoldEvent {
+        /** The payment. */
+        public Transfer paid() {
+            return cause.payment(hold, amount);
+        }
+
         @Override
         public void evolve(Wallets state, Moment moment) {
             postings().forEach(posting -> state.post(posting, moment.sequence()));
             Holds.of(state).put(hold, Hold.Status.CAPTURED, moment);
-            Holds.of(state).tell(hold, amount, released, moment);
+            List<Share> credit =
+                    cause.note().hasDetails()
+                            ? List.of(Share.taken(0, paid(), Leg.HERE).with(cause.note()))
+                            : List.of();
+            Holds.of(state).tell(hold, amount, released, credit, moment);
             decide(state, cause, moment);
         }
 

@@ -1,12 +1,16 @@
 package io.windlass.features.wallet.holds;
 
+import io.windlass.base.wire.Sink;
+import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Metadata;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Transfer;
-import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.FailedLeg;
+import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Message;
@@ -48,9 +52,17 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
         implements WalletCommand, LastingCommand<Wallets> {
     private static final int LEG_BYTES = 1_024;
 
+    /** A list in a row has at most 65,535 bytes, and each part repeats the note. */
+    private static final int LEGS_BYTES_MAX = 60_000;
+
     /** The first leg as requested, under the id of the group. */
     Transfer first() {
-        return legs.get(0).transfer(id, tenant);
+        return legs.get(0).transfer(id, tenant).with(note());
+    }
+
+    /** The description and metadata of the group. */
+    public Note note() {
+        return legs.get(0).note();
     }
 
     /** The partition of the first payer. */
@@ -58,9 +70,11 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
         return legs.get(0).from().partition();
     }
 
-    /** The legs whose payer is in {@code partition}. */
+    /** The legs whose payer is in {@code partition}, and those that fund one of them. */
     List<HoldLeg> paidIn(int partition) {
-        return legs.stream().filter(leg -> leg.from().partition() == partition).toList();
+        return legs.stream()
+                .filter(leg -> leg.from().partition() == partition || leg.funds(partition))
+                .toList();
     }
 
     /** The partitions of the payers, without the coordinator's, in order. */
@@ -75,7 +89,7 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
 
     @Override
     public int bytes() {
-        return LEG_BYTES * legs.size();
+        return LEG_BYTES * legs.size() + (note().hasText() ? Metadata.COMMAND_BYTES : 0);
     }
 
     @Override
@@ -99,7 +113,43 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
                 legs.get(0).op() == HoldLeg.Op.TRANSFER
                         ? state.stripes().misrouted(first(), moment)
                         : Optional.empty();
-        return misrouted.or(() -> first().recall(state)).orElseGet(() -> decideNew(state, moment));
+        return misrouted
+                .or(() -> first().recall(state))
+                .orElseGet(
+                        () -> claims(state, moment).before(state, () -> decideNew(state, moment)));
+    }
+
+    /** The payers that the id counts for: all but those that place a hold under it. */
+    public List<HoldLeg.Side> payers() {
+        List<String> holders =
+                legs.stream()
+                        .filter(
+                                leg ->
+                                        leg.op() == HoldLeg.Op.HOLD
+                                                && leg.terms().holdId().value().equals(id.value()))
+                        .map(leg -> leg.from().account())
+                        .toList();
+        return legs.stream()
+                .map(HoldLeg::from)
+                .filter(payer -> !holders.contains(payer.account()))
+                .distinct()
+                .toList();
+    }
+
+    /** The claims of the id for the other payers whose names belong to this partition. */
+    private ClaimIds claims(Wallets state, Moment moment) {
+        return ClaimIds.ofGroup(
+                first(),
+                payers().stream()
+                        .filter(
+                                payer ->
+                                        state.stripes()
+                                                .isHome(
+                                                        Wallets.name(tenant, payer.account()),
+                                                        payer.partition() == coordinator(),
+                                                        moment))
+                        .map(payer -> Wallets.name(tenant, payer.account())),
+                moment);
     }
 
     private Outcome<Wallets> decideNew(Wallets state, Moment moment) {
@@ -110,6 +160,11 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
         }
         if (otherPayers().isEmpty() && run.owed().isEmpty()) {
             return Outcome.logged(new HoldGroupEvent.HoldGroupMoved(this, run.applied()));
+        }
+        Sink stored = new Sink(LEG_BYTES);
+        legs.forEach(leg -> leg.write(stored));
+        if (stored.length() > LEGS_BYTES_MAX) {
+            return GroupTransfer.tooLong();
         }
         return backlog(state)
                 .orElseGet(
@@ -131,6 +186,9 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
     @Override
     public long touch(Wallets state) {
         long touched = first().touch(state);
+        for (HoldLeg leg : legs) {
+            touched += state.needId(Wallets.name(tenant, leg.from().account()), id.value());
+        }
         for (HoldLeg leg : paidIn(coordinator())) {
             touched += leg.touch(state, tenant);
         }
@@ -142,9 +200,9 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
         Differences differs = new Differences();
         if (first instanceof HoldGroupEvent event) {
             differs.compare("legs", normalized(), event.group().normalized());
+            note().compare(event.group().note(), differs);
         } else {
-            boolean isGroup = first instanceof TransferEvent event && event.isGroup();
-            differs.add(isGroup ? "legs" : Transfer.OPERATION);
+            differs.add(GroupTransfer.isOfGroup(first) ? "legs" : Transfer.OPERATION);
         }
         return WalletDocuments.mismatch(instance(), differs, moment);
     }

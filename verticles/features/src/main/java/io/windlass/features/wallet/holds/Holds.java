@@ -7,6 +7,7 @@ import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.HearBranch;
 import io.windlass.features.wallet.tcc.OpenGroup;
+import io.windlass.features.wallet.tcc.Share;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
@@ -27,7 +28,9 @@ public final class Holds {
     private final Wallets wallets;
     private final Records<Hold.Id, Hold> open;
     private final SortedRecords<Hold> byExpiry;
+    private final SortedRecords<Hold> byAccount;
     private final Records<Hold.Id, HoldClaim> claims;
+    private final SortedRecords<HoldClaim> claimsByAccount;
     private final Records<OpenGroup.Id, TriedHold> tried;
     private final Records<OpenGroup.Id, OpenHoldGroup> holdGroups;
     private final Records<GroupPart.Id, GroupPart> parts;
@@ -36,7 +39,9 @@ public final class Holds {
         this.wallets = wallets;
         this.open = Hold.ROWS.in(source);
         this.byExpiry = open.sortedBy(Hold::expiresAtNanos);
+        this.byAccount = open.sortedBy(hold -> hold.id().order());
         this.claims = HoldClaim.ROWS.in(source);
+        this.claimsByAccount = claims.sortedBy(claim -> claim.id().order());
         this.tried = TriedHold.ROWS.in(source);
         this.holdGroups = OpenHoldGroup.ROWS.in(source);
         this.parts = GroupPart.ROWS.in(source);
@@ -116,9 +121,25 @@ public final class Holds {
     }
 
     /**
+     * Returns up to {@code limit} open holds whose {@link Hold.Id#order} lies between two bounds,
+     * in that order. Reads committed rows only.
+     */
+    public List<Hold> between(long from, long to, int limit) {
+        return byAccount.between(from, to, limit);
+    }
+
+    /** The open holds that unfinished groups have claimed. Reads committed rows only. */
+    public List<Hold> claimed(long from, long to) {
+        return claimsByAccount.between(from, to, Integer.MAX_VALUE).stream()
+                .filter(claim -> !claim.isNew())
+                .map(HoldClaim::hold)
+                .toList();
+    }
+
+    /**
      * Sends the captured and released amounts to the receiver's partition, if it is another one.
      */
-    void tell(Hold hold, long paid, long released, Moment moment) {
+    void tell(Hold hold, long paid, long released, List<Share> credits, Moment moment) {
         if (!hold.isAcross()) {
             return;
         }
@@ -129,7 +150,7 @@ public final class Holds {
                 .send(
                         moment,
                         ChannelAddress.of(hold.partition(), Crossings.SYSTEM),
-                        to -> new PayBranch(to, id, terms.tenant(), paid, released));
+                        to -> new PayBranch(to, id, terms.tenant(), paid, released, credits));
     }
 
     /**

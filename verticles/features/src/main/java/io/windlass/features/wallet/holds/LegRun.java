@@ -5,6 +5,7 @@ import io.windlass.features.wallet.holds.LegsApplied.HoldChange;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.Amounts;
 import io.windlass.features.wallet.ledger.Denial;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletRejection;
@@ -47,6 +48,8 @@ final class LegRun {
     /** The sum of all amounts so far; it bounds every other sum of the run. */
     private long total;
 
+    private Note note = Note.NONE;
+
     private LegRun(Wallets state, int tenant, CommandId id, Moment tried, boolean isChecked) {
         this.state = state;
         this.tenant = tenant;
@@ -79,6 +82,9 @@ final class LegRun {
     }
 
     private Optional<Denial> pay(HoldLeg leg) {
+        if (leg.funds(tried.partition())) {
+            return fund(leg, leg.funding().orElseThrow());
+        }
         return switch (leg.op()) {
             case TRANSFER -> transfer(leg);
             case HOLD -> place(leg);
@@ -86,8 +92,8 @@ final class LegRun {
         };
     }
 
-    private static Optional<FailedLeg> each(
-            List<HoldLeg> legs, Function<HoldLeg, Optional<Denial>> step) {
+    private Optional<FailedLeg> each(List<HoldLeg> legs, Function<HoldLeg, Optional<Denial>> step) {
+        note = legs.get(0).note();
         for (HoldLeg leg : legs) {
             Optional<Denial> no = step.apply(leg);
             if (no.isPresent()) {
@@ -207,6 +213,9 @@ final class LegRun {
         if (amount > hold.remaining()) {
             return deny(WalletRejection.CAPTURE_EXCEEDS_HOLD);
         }
+        if (leg.funding().filter(credit -> !isForeseen(credit, hold, paid)).isPresent()) {
+            return deny(WalletRejection.HOLD_IN_USE);
+        }
         long freed = leg.terms().isFinal() ? hold.remaining() : amount;
         Optional<Denial> no =
                 total + freed < 0
@@ -220,11 +229,47 @@ final class LegRun {
             credit(leg, paid);
         } else if (!hold.isAcross()) {
             balances.add(paid.to().name(), amount, 0, -freed);
-            shares.add(Share.taken(leg.index(), paid, Leg.HERE));
+            add(leg, Share.taken(leg.index(), paid, Leg.HERE));
         }
-        holds.put(hold.id(), before.less(amount, freed - amount, Hold.Status.CAPTURED));
+        holds.put(
+                hold.id(),
+                before.less(amount, freed - amount, Hold.Status.CAPTURED)
+                        .without(leg.funding().isPresent() ? amount : 0));
         count(paid, freed);
         return Optional.empty();
+    }
+
+    /** False if another request has changed the hold since the edge read it. */
+    private static boolean isForeseen(HoldLeg.Funding credit, Hold hold, Transfer paid) {
+        return credit.amount() == paid.amount()
+                && credit.currency() == paid.currency()
+                && credit.to().account().equals(paid.to().text())
+                && credit.isIncoming() == hold.hasReceiver();
+    }
+
+    /** Runs the credit of a leg whose payer is elsewhere, so that later legs can spend it. */
+    private Optional<Denial> fund(HoldLeg leg, HoldLeg.Funding credit) {
+        long amount = credit.amount();
+        Transfer moved =
+                Transfer.of(
+                        id,
+                        tenant,
+                        leg.from().account(),
+                        credit.to().account(),
+                        amount,
+                        credit.currency());
+        Optional<Denial> no = refusal(moved, false, !credit.isIncoming());
+        if (no.isEmpty()) {
+            balances.add(moved.to().name(), amount, 0, credit.isIncoming() ? -amount : 0);
+            add(leg, Share.taken(leg.index(), moved, leg.from().partition()));
+            count(moved, amount);
+        }
+        return no;
+    }
+
+    private void add(HoldLeg leg, Share share) {
+        boolean namesHold = note.hasDetails() && leg.op() == HoldLeg.Op.CAPTURE;
+        shares.add(namesHold ? share.with(Note.NONE.paidBy(leg.terms().holdId().words())) : share);
     }
 
     /** Runs the side of a leg whose receiver is here and whose payer is not. */
@@ -243,7 +288,7 @@ final class LegRun {
         long amount = moved.amount();
         balances.add(moved.to().name(), isHold ? 0 : amount, 0, isHold ? amount : 0);
         if (!isHold) {
-            shares.add(Share.taken(leg.index(), moved, leg.from().partition()));
+            add(leg, Share.taken(leg.index(), moved, leg.from().partition()));
         }
         count(moved, amount);
         return Optional.empty();
@@ -258,15 +303,22 @@ final class LegRun {
      */
     private void debit(HoldLeg leg, Transfer moved, long freed, boolean isBooked) {
         balances.add(moved.from().name(), -moved.amount(), -freed, 0);
-        shares.add(Share.given(leg.index(), moved, isBooked ? leg.to().partition() : Leg.HERE));
+        int other =
+                leg.funding()
+                        .map(credit -> credit.to().partition())
+                        .orElse(isBooked ? leg.to().partition() : Leg.HERE);
+        add(leg, Share.given(leg.index(), moved, other));
     }
 
     private void credit(HoldLeg leg, Transfer moved) {
+        if (leg.funding().isPresent()) {
+            return;
+        }
         if (leg.isAcross()) {
             owed.add(new Owed(leg.index(), moved.amount(), moved.currency()));
         } else {
             balances.add(moved.to().name(), moved.amount(), 0, 0);
-            shares.add(Share.taken(leg.index(), moved, Leg.HERE));
+            add(leg, Share.taken(leg.index(), moved, Leg.HERE));
         }
     }
 
@@ -320,7 +372,7 @@ final class LegRun {
     }
 
     private LegsApplied applied(List<Posting> postings) {
-        return new LegsApplied(postings, List.copyOf(shares), List.copyOf(holds.values()));
+        return new LegsApplied(postings, Share.noted(shares, note), List.copyOf(holds.values()));
     }
 
     /** The effect of confirming or cancelling the try that this run repeats. */

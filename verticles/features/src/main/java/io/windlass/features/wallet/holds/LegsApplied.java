@@ -1,10 +1,13 @@
 package io.windlass.features.wallet.holds;
 
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Posting;
+import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.features.wallet.tcc.Share;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
@@ -44,6 +47,13 @@ public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldC
                     paid + morePaid,
                     released + moreReleased);
         }
+
+        /**
+         * Returns a copy without a capture that the receiver's partition has credited by itself.
+         */
+        HoldChange without(long funded) {
+            return new HoldChange(hold, status, isNew, paid - funded, released);
+        }
     }
 
     /** The effect that {@code event} has had; empty if it is no event of such legs. */
@@ -69,9 +79,39 @@ public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldC
             }
             Holds.of(state).put(hold, change.status, moment);
             if (change.paid + change.released > 0) {
-                Holds.of(state).tell(hold, change.paid, change.released, moment);
+                Holds.of(state).tell(hold, change.paid, change.released, credits(hold), moment);
             }
         }
+    }
+
+    /** The receiver's sides of the captures that a hold sends on by itself. */
+    private List<Share> credits(Hold hold) {
+        Hold.Terms terms = hold.terms();
+        List<Share> credits =
+                shares.stream()
+                        .filter(
+                                share ->
+                                        share.gives()
+                                                && share.other() == Leg.HERE
+                                                && share.account().equals(hold.id().account())
+                                                && CommandId.of(share.note().holdId())
+                                                        .value()
+                                                        .equals(hold.id().hold()))
+                        .map(
+                                share ->
+                                        Share.taken(
+                                                        share.leg(),
+                                                        Transfer.of(
+                                                                share.id(),
+                                                                terms.tenant(),
+                                                                terms.from(),
+                                                                terms.to(),
+                                                                -share.amount(),
+                                                                terms.currency()),
+                                                        Leg.HERE)
+                                                .with(Note.NONE.paidBy(share.note().holdId())))
+                        .toList();
+        return credits.isEmpty() ? credits : Share.noted(credits, shares.get(0).note());
     }
 
     /** Renders the hold {@code id} as of this event; empty if the legs have not changed it. */

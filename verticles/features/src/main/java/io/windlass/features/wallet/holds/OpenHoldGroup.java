@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.holds;
 
 import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Phases;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -9,6 +10,7 @@ import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.features.wallet.tcc.TccPhases;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
@@ -43,12 +45,34 @@ public record OpenHoldGroup(
      * @param fromBalance the payer's posted balance after the confirm
      * @param toBalance the receiver's
      */
-    record Capture(
-            HoldCommand.CaptureHold request, long remaining, long fromBalance, long toBalance) {
+    record Capture(Wish wish, long remaining, long fromBalance, long toBalance) {
         private Capture heard(HearPart reply) {
             return reply.part().isReceiving()
-                    ? new Capture(request, remaining, fromBalance, reply.balance())
-                    : new Capture(request, remaining, reply.balance(), toBalance);
+                    ? new Capture(wish, remaining, fromBalance, reply.balance())
+                    : new Capture(wish, remaining, reply.balance(), toBalance);
+        }
+    }
+
+    /** A capture as this row stores it; its note is that of the group. */
+    record Wish(
+            HoldCommand.Target target,
+            CommandId id,
+            String to,
+            String amount,
+            boolean isFinal,
+            boolean isAcross) {
+        static Wish of(HoldCommand.CaptureHold request) {
+            return new Wish(
+                    request.target(),
+                    request.id(),
+                    request.to(),
+                    request.amount(),
+                    request.isFinal(),
+                    request.isAcross());
+        }
+
+        HoldCommand.CaptureHold request(Note note) {
+            return new HoldCommand.CaptureHold(target, id, to, amount, isFinal, isAcross, note);
         }
     }
 
@@ -90,6 +114,19 @@ public record OpenHoldGroup(
                         Optional.empty(),
                         false);
         return new OpenHoldGroup(id, group, first, capture, progress);
+    }
+
+    /** The first failed leg so far. */
+    public Optional<FailedLeg> failure() {
+        return progress.failure;
+    }
+
+    /** The events with which the parts have confirmed their legs. */
+    public List<Moment> confirms() {
+        return progress.steps.stream()
+                .filter(step -> step.kind() == OpenGroup.Kind.CONFIRMED)
+                .map(OpenGroup.Step::moment)
+                .toList();
     }
 
     /** The position and time of the first event. */
@@ -186,7 +223,9 @@ public record OpenHoldGroup(
     }
 
     private GroupPart part(GroupPart.Id part, List<HoldLeg> legs) {
-        return new GroupPart(part, id, group.tenant(), group.id(), legs, 0);
+        List<HoldLeg> noted = new ArrayList<>(legs);
+        noted.set(0, legs.get(0).with(group.note()));
+        return new GroupPart(part, id, group.tenant(), group.id(), List.copyOf(noted), 0);
     }
 
     private static void ask(Wallets state, GroupPart part, Moment moment) {

@@ -28,6 +28,9 @@ public record PartEnded(EndPart cause, LegsApplied applied)
             part.branches().forEach(branch -> TccGroups.of(state).forget(branch.id()));
         }
         applied.evolve(state, part.tenant(), moment);
+        if (cause.isConfirmed()) {
+            part.legs().forEach(leg -> settle(state, part, leg));
+        }
         OpenGroup.Step step =
                 OpenGroup.Step.of(
                         cause.isConfirmed() ? OpenGroup.Kind.CONFIRMED : OpenGroup.Kind.CANCELLED,
@@ -46,6 +49,25 @@ public record PartEnded(EndPart cause, LegsApplied applied)
                                         Optional.empty(),
                                         List.of(),
                                         balance));
+    }
+
+    /** Takes a capture that has funded a leg here off what its hold still brings. */
+    private static void settle(Wallets state, GroupPart part, HoldLeg leg) {
+        leg.funding()
+                .filter(credit -> credit.isIncoming() && leg.funds(part.id().partition()))
+                .ifPresent(
+                        credit -> {
+                            OpenGroup.Id hold = leg.holdKey(part.tenant()).group();
+                            TccGroups.of(state)
+                                    .expect(
+                                            hold,
+                                            TccGroups.of(state)
+                                                    .branch(hold)
+                                                    .orElseThrow()
+                                                    .shares()
+                                                    .get(0)
+                                                    .less(credit.amount()));
+                        });
     }
 
     /** Returns an empty acknowledgement to the sending partition. */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param from the payer's account
  * @param to the receiver's account; empty if there is none in this partition
  */
-record Release(Hold hold, Posting from, Optional<Posting> to) {
+public record Release(Hold hold, Posting from, Optional<Posting> to) {
     static Release of(Wallets state, Hold hold) {
         AccountView source = state.debited();
         AccountView destination = state.credited();
@@ -32,7 +32,7 @@ record Release(Hold hold, Posting from, Optional<Posting> to) {
     void evolve(Wallets state, Hold.Status status, Moment moment) {
         long rest = Holds.of(state).find(hold.id()).orElseThrow().remaining();
         postings().forEach(posting -> state.post(posting, moment.sequence()));
-        Holds.of(state).tell(hold, 0, rest, moment);
+        Holds.of(state).tell(hold, 0, rest, List.of(), moment);
         Holds.of(state).put(hold, status, moment);
     }
 

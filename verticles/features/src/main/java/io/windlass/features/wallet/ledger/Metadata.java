@@ -30,7 +30,7 @@ public record Metadata(SortedMap<String, String> texts) {
         return texts.isEmpty();
     }
 
-    Document document() {
+    public Document document() {
         return Answer.texts(texts);
     }
 

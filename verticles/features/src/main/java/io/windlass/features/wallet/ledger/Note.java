@@ -1,76 +1,210 @@
 package io.windlass.features.wallet.ledger;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Differences;
+import java.time.DateTimeException;
+import java.time.LocalDate;
 import java.util.Optional;
 
 /**
- * The optional details of a transfer.
+ * The optional details of a transfer, a capture or a group.
  *
  * <pre>
- *   description text | metadata | reversal u8 (0 = none, 1 = amount, 2 = remainder), then:
- *   flags u8 | id 16 | [id text] | amount u64
+ *  description text | metadata | flags u8 (1 = reverses an amount, 2 = the remainder, 4 = details,
+ *  8 = part) | [flags u8 | id 16 | [id text] | amount u64 | [part 16]] | [day u32 | hold text]
  * </pre>
+ *
+ * <p>Format 2 has no details and no part, so an edge adds them only once the cluster writes {@link
+ * #FORMAT}. A request with details follows the rules of that format; logged requests without them
+ * keep their outcome when they are replayed.
  *
  * @param description free text, may be empty
  * @param metadata client-defined strings
- * @param original the transfer that this one reverses
+ * @param original the payment that this one reverses
  */
-public record Note(String description, Metadata metadata, Optional<Original> original) {
+public record Note(
+        String description,
+        Metadata metadata,
+        Optional<Original> original,
+        Optional<Details> details) {
+    /** The format that details and parts came with. */
+    public static final int FORMAT = 3;
+
     /** The note of a transfer that has none. */
     public static final Note NONE = new Note("", Metadata.NONE, Optional.empty());
 
-    private static final int NONE_REVERSED = 0;
-    private static final int PART = 1;
+    private static final int AMOUNT = 1;
     private static final int REST = 2;
+    private static final int DETAILS = 4;
+    private static final int PART = 8;
+    private static final int NO_DAY = Integer.MIN_VALUE;
+    private static final int DATE_CHARS = 10;
 
     /**
-     * The transfer being reversed, whose source gets the money back.
+     * The payment being reversed, whose source gets the money back.
      *
      * @param id its id
      * @param amount its amount in minor units, which caps all reversals together
      * @param isRest whether the request named no amount and so reverses the remainder
+     * @param part identifies a capture or a leg, which its id and payer alone do not
      */
-    public record Original(CommandId id, long amount, boolean isRest) {}
+    public record Original(CommandId id, long amount, boolean isRest, Optional<Id128> part) {
+        /** A single transfer. */
+        public Original(CommandId id, long amount, boolean isRest) {
+            this(id, amount, isRest, Optional.empty());
+        }
+    }
+
+    /**
+     * The fields of format 3.
+     *
+     * @param valueDate the date of the journal's entry, if it is not that of the booking
+     * @param holdId the hold that the money comes from; empty if there is none
+     */
+    public record Details(Optional<LocalDate> valueDate, String holdId) {}
+
+    /** A note without details. */
+    public Note(String description, Metadata metadata, Optional<Original> original) {
+        this(description, metadata, original, Optional.empty());
+    }
+
+    /** The description and the metadata of a request, with details if the cluster writes them. */
+    public static Note of(Request request) {
+        Note note =
+                new Note(
+                        request.find(WalletFields.DESCRIPTION).orElse(""),
+                        request.find(WalletFields.METADATA).orElse(Metadata.NONE),
+                        Optional.empty());
+        return request.writes(FORMAT) ? note.dated(Optional.empty()) : note;
+    }
 
     public boolean isEmpty() {
         return equals(NONE);
     }
 
-    /** Adds the fields in which it differs from another one. */
-    void compare(Note other, Differences differs) {
-        differs.compare("description", description, other.description)
-                .compare("metadata", metadata, other.metadata);
-        if (!original.map(Original::id).equals(other.original.map(Original::id))) {
-            differs.add("transfer_id");
+    /** Whether the client has written anything into it. */
+    public boolean hasText() {
+        return !description.isEmpty() || !metadata.isEmpty();
+    }
+
+    public boolean hasDetails() {
+        return details.isPresent();
+    }
+
+    /** Returns a copy with details and this value date. */
+    public Note dated(Optional<LocalDate> day) {
+        return new Note(description, metadata, original, Optional.of(new Details(day, holdId())));
+    }
+
+    /** Returns a copy with details, for money that the hold {@code holdId} pays. */
+    public Note paidBy(String holdId) {
+        return new Note(
+                description, metadata, original, Optional.of(new Details(valueDate(), holdId)));
+    }
+
+    /** Returns a copy that reverses {@code reversed}. */
+    public Note reversing(Optional<Original> reversed) {
+        return new Note(description, metadata, reversed, details);
+    }
+
+    /** Completes the note of a leg with the texts of its {@code group}. */
+    public Note within(Note group) {
+        return group.hasDetails() ? group.reversing(original).paidBy(holdId()) : this;
+    }
+
+    /** The id of the hold that has paid; empty if there is none. */
+    public String holdId() {
+        return details.map(Details::holdId).orElse("");
+    }
+
+    /**
+     * The value date. Format 2 kept that of an imported transfer as {@code date} in the metadata.
+     */
+    public Optional<LocalDate> valueDate() {
+        return details.isPresent()
+                ? details.get().valueDate
+                : day(metadata.texts().getOrDefault("date", ""));
+    }
+
+    /** Parses a date such as 2026-01-31. */
+    static Optional<LocalDate> day(String text) {
+        try {
+            return text.length() == DATE_CHARS
+                    ? Optional.of(LocalDate.parse(text)).filter(day -> day.getYear() > 0)
+                    : Optional.empty();
+        } catch (DateTimeException e) {
+            return Optional.empty();
         }
     }
 
-    void write(Sink sink) {
+    /**
+     * Adds the fields in which it differs from the note of the {@code first} request with its id.
+     */
+    public void compare(Note first, Differences differs) {
+        differs.compare("description", description, first.description)
+                .compare("metadata", metadata, first.metadata);
+        if (!original.map(Original::id).equals(first.original.map(Original::id))) {
+            differs.add("transfer_id");
+        }
+        if (hasDetails() && (first.hasDetails() || valueDate().isPresent())) {
+            differs.compare("value_date", valueDate(), first.valueDate());
+        }
+    }
+
+    /** Encodes this note into {@code sink}. */
+    public void write(Sink sink) {
         sink.text(description);
         metadata.write(sink);
-        sink.u8(original.map(one -> one.isRest ? REST : PART).orElse(NONE_REVERSED));
+        int reversed =
+                original.map(
+                                one ->
+                                        (one.isRest ? REST : AMOUNT)
+                                                | (one.part.isPresent() ? PART : 0))
+                        .orElse(0);
+        sink.u8(reversed | (hasDetails() ? DETAILS : 0));
         original.ifPresent(
                 one -> {
                     Transfer.write(one.id, 0, sink);
                     sink.u64(one.amount);
+                    one.part.ifPresent(sink::u128);
                 });
+        details.ifPresent(
+                more ->
+                        sink.u32(more.valueDate.map(day -> (int) day.toEpochDay()).orElse(NO_DAY))
+                                .text(more.holdId));
     }
 
-    static Note read(Source source) {
+    /** Reads what {@link #write} wrote. */
+    public static Note read(Source source) {
         String description = source.text();
         Metadata metadata = Metadata.read(source);
-        int reversed = source.u8();
-        if (reversed == NONE_REVERSED) {
-            return new Note(description, metadata, Optional.empty());
+        int flags = source.u8();
+        Optional<Original> original =
+                (flags & (AMOUNT | REST)) == 0
+                        ? Optional.empty()
+                        : Optional.of(original(flags, source));
+        if ((flags & DETAILS) == 0) {
+            return new Note(description, metadata, original);
         }
+        Optional<LocalDate> day =
+                Optional.of(source.u32())
+                        .filter(number -> number != NO_DAY)
+                        .map(number -> LocalDate.ofEpochDay(number));
+        return new Note(
+                description, metadata, original, Optional.of(new Details(day, source.text())));
+    }
+
+    private static Original original(int flags, Source source) {
         boolean hasText = source.u8() == 1;
         CommandId id = CommandId.read(source.u128(), hasText, source);
-        return new Note(
-                description,
-                metadata,
-                Optional.of(new Original(id, source.u64(), reversed == REST)));
+        return new Original(
+                id,
+                source.u64(),
+                (flags & REST) != 0,
+                (flags & PART) == 0 ? Optional.empty() : Optional.of(source.u128()));
     }
 }

@@ -33,7 +33,14 @@ public record Reversal(Id id, long amount, List<Part> newest) {
     record Id(Id128 account, Id128 transfer) {
         /** The id of the transfer that {@code reversal} reverses. */
         static Id of(Transfer reversal, Note.Original original) {
-            return new Id(reversal.to().name(), original.id().value());
+            return original.part()
+                    .map(Id::of)
+                    .orElseGet(() -> new Id(reversal.to().name(), original.id().value()));
+        }
+
+        /** The id of a capture or a leg, see {@link Note.Original#part}. */
+        static Id of(Id128 part) {
+            return new Id(part, part);
         }
     }
 
@@ -43,22 +50,22 @@ public record Reversal(Id id, long amount, List<Part> newest) {
      * @param id its id, scoped to the receiver of the original transfer
      * @param amount minor units
      */
-    record Part(CommandId id, long amount) {}
+    public record Part(CommandId id, long amount) {}
 
     static Reversal none(Id id) {
         return new Reversal(id, 0, List.of());
     }
 
-    Reversal plus(Transfer reversal) {
+    Reversal plus(Part reversal) {
         List<Part> parts = new ArrayList<>(newest);
-        parts.add(new Part(reversal.id(), reversal.amount()));
+        parts.add(reversal);
         int first = Math.max(0, parts.size() - PARTS_MAX);
         return new Reversal(
                 id, amount + reversal.amount(), List.copyOf(parts.subList(first, parts.size())));
     }
 
     /** Returns a copy without {@code reversal}, which the other partition has refused. */
-    Reversal minus(Transfer reversal) {
+    Reversal minus(Part reversal) {
         return new Reversal(
                 id,
                 amount - reversal.amount(),

@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.ledger;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.table.TableSource;
 import java.util.Optional;
@@ -47,7 +48,20 @@ public final class Reversals {
 
     /** Records a transfer from another partition if it is a reversal. */
     public void take(Transfer transfer) {
-        book(taken, transfer, false);
+        if (transfer.note().original().flatMap(Note.Original::part).isEmpty()) {
+            book(taken, transfer, false);
+        }
+    }
+
+    /** The reversals of a capture or a leg that this partition has paid. */
+    public Reversal ofPart(Id128 part) {
+        Reversal.Id id = Reversal.Id.of(part);
+        return given.find(id).orElseGet(() -> Reversal.none(id));
+    }
+
+    /** Records the reversal of a leg by a group, or undoes that. */
+    public void givePart(Id128 part, Reversal.Part reversal, boolean isUndone) {
+        book(given, Reversal.Id.of(part), reversal, isUndone);
     }
 
     private static void book(
@@ -55,16 +69,26 @@ public final class Reversals {
         transfer.note()
                 .original()
                 .ifPresent(
-                        original -> {
-                            Reversal.Id id = Reversal.Id.of(transfer, original);
-                            Reversal row = rows.find(id).orElseGet(() -> Reversal.none(id));
-                            Reversal next = isUndone ? row.minus(transfer) : row.plus(transfer);
-                            if (next.amount() == 0) {
-                                rows.remove(id);
-                            } else {
-                                rows.put(next);
-                            }
-                        });
+                        original ->
+                                book(
+                                        rows,
+                                        Reversal.Id.of(transfer, original),
+                                        new Reversal.Part(transfer.id(), transfer.amount()),
+                                        isUndone));
+    }
+
+    private static void book(
+            Records<Reversal.Id, Reversal> rows,
+            Reversal.Id id,
+            Reversal.Part part,
+            boolean isUndone) {
+        Reversal row = rows.find(id).orElseGet(() -> Reversal.none(id));
+        Reversal next = isUndone ? row.minus(part) : row.plus(part);
+        if (next.amount() == 0) {
+            rows.remove(id);
+        } else {
+            rows.put(next);
+        }
     }
 
     /** The part of a transfer that its source has got back. */

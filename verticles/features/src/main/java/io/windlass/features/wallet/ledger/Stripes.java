@@ -73,6 +73,14 @@ public final class Stripes {
         return find(name).filter(stripe -> stripe.home() != now.partition()).isPresent();
     }
 
+    /**
+     * Whether an account's name belongs to this partition; {@code isHere} tells if it has no
+     * stripes.
+     */
+    public boolean isHome(Id128 name, boolean isHere, Moment now) {
+        return has(name) ? !isAway(name, now) : isHere;
+    }
+
     /** The names of all striped accounts. Committed rows only. */
     Set<Id128> names() {
         Set<Id128> names = new HashSet<>();

@@ -77,7 +77,7 @@ public record Transfer(
     }
 
     /** Returns a copy with {@code newAmount}. */
-    Transfer with(long newAmount) {
+    public Transfer with(long newAmount) {
         return new Transfer(id, tenant, from, to, newAmount, currency, note);
     }
 
@@ -138,11 +138,8 @@ public record Transfer(
 
     /** Recalls the original outcome or pending state of this id; empty if it is unused. */
     public Optional<Outcome<Wallets>> recall(Wallets state) {
-        long begun = state.begun(from.name(), id.value());
-        return begun != 0
-                ? Optional.of(new Outcome.Recalled<>(begun))
-                : state.decided(from.name(), id.value())
-                        .map(decided -> new Outcome.Recalled<>(decided.sequence()));
+        long sequence = state.sequenceOf(from.name(), id.value());
+        return sequence == 0 ? Optional.empty() : Optional.of(new Outcome.Recalled<>(sequence));
     }
 
     public static Outcome<Wallets> sameAccount() {
@@ -295,7 +292,11 @@ public record Transfer(
         if (first instanceof TransferEvent event && !event.isGroup()) {
             compare(state, event.transfer(state), differs);
         } else {
-            differs.add(OPERATION);
+            boolean isElsewhere =
+                    IdsClaimed.find(first, from.name(), id.value())
+                            .filter(claim -> claim.owner().equals(from.name()))
+                            .isPresent();
+            differs.add(isElsewhere ? "to_account" : OPERATION);
         }
         return WalletDocuments.mismatch(instance(TransferEvent.TRANSFERS), differs, moment);
     }
@@ -309,6 +310,10 @@ public record Transfer(
     public Differences compare(Wallets state, Transfer other, Differences differs) {
         differs.compare("from_account", from, other.from).compare("to_account", to, other.to);
         note.compare(other.note, differs);
+        if (note.original().isPresent() && other.note.original().isPresent()) {
+            differs.compare(
+                    "leg", note.original().get().part(), other.note.original().get().part());
+        }
         boolean isSame =
                 amount == 0
                         ? other.note.original().filter(Note.Original::isRest).isPresent()

@@ -10,6 +10,7 @@ import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A transfer was refused permanently; it touches no account.
@@ -126,6 +127,11 @@ public record TransferRefused(
     @Override
     public Phases phases(Moment moment) {
         return Phases.local(moment, Optional.of(rejection));
+    }
+
+    @Override
+    public void countBusinessEvents(Wallets state, Moment moment, Consumer<String> counter) {
+        counter.accept(EventNames.TRANSFER_REJECTED);
     }
 
     static TransferRefused read(Source source) {

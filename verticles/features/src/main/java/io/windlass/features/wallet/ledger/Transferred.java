@@ -10,6 +10,7 @@ import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Money has moved.
@@ -162,6 +163,11 @@ public record Transferred(
     @Override
     public Phases phases(Moment moment) {
         return Phases.local(moment, Optional.empty());
+    }
+
+    @Override
+    public void countBusinessEvents(Wallets state, Moment moment, Consumer<String> counter) {
+        counter.accept(EventNames.TRANSFER_SUCCEEDED);
     }
 
     static Transferred read(Source source) {

@@ -8,6 +8,7 @@ import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Differences;
 import io.windlass.kernel.rule.Moment;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +17,9 @@ import java.util.Optional;
  */
 public final class WalletDocuments {
     private static final int NUMERIC_DIGITS = 1_000;
-    private static final Reversal NOTHING =
+
+    /** The reversals of a payment that has none. */
+    public static final Reversal NOTHING =
             Reversal.none(new Reversal.Id(new Id128(0, 0), new Id128(0, 0)));
 
     private WalletDocuments() {}
@@ -83,7 +86,7 @@ public final class WalletDocuments {
     }
 
     /** Renders the common fields of a transfer, followed by {@code rest}. */
-    private static Document transfer(
+    public static Document transfer(
             Transfer transfer,
             String status,
             Currency money,
@@ -103,14 +106,22 @@ public final class WalletDocuments {
             moment(out, moment);
             out.text("reversed", money.format(reversal.amount()));
             out.list("reversals", reversals);
-            note.original()
-                    .ifPresentOrElse(
-                            original -> out.text("reverses", original.id().words()),
-                            () -> out.absent("reverses"));
-            out.text("description", note.description());
-            out.object("metadata", note.metadata().document());
+            note(out, note);
             rest.write(out);
         };
+    }
+
+    /** Writes the members of a note. */
+    public static void note(DocumentWriter out, Note note) {
+        textOrNull(out, "reverses", note.original().map(original -> original.id().words()));
+        out.text("description", note.description());
+        out.object("metadata", note.metadata().document());
+        textOrNull(out, "value_date", note.valueDate().map(LocalDate::toString));
+        textOrNull(out, "hold_id", Optional.of(note.holdId()).filter(id -> !id.isEmpty()));
+    }
+
+    public static void textOrNull(DocumentWriter out, String name, Optional<String> text) {
+        text.ifPresentOrElse(value -> out.text(name, value), () -> out.absent(name));
     }
 
     private static Document part(Reversal.Part part, Currency money) {

@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.ledger;
 
 import io.windlass.kernel.record.DescribedEvent;
+import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
 import java.util.List;
@@ -18,5 +19,10 @@ public interface WalletEvent extends DescribedEvent<Wallets> {
     @Override
     default List<Notice> notices(Wallets committed, Moment moment) {
         return committed.notices(this, moment);
+    }
+
+    @Override
+    default List<BusinessEvent> businessEvents(Wallets state, Moment moment) {
+        return state.businessEvents(this, moment);
     }
 }

@@ -7,11 +7,14 @@ import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.TokenType;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The fields of the wallet's requests, each declared once. */
 public final class WalletFields {
@@ -67,6 +70,12 @@ public final class WalletFields {
     public static final Field<String> TRANSACTION_ID = id("t-1");
     public static final Field<String> DESCRIPTION =
             Field.optional("description", FieldTypes.words(REASON_MAX), "rent of June");
+    public static final Field<LocalDate> VALUE_DATE =
+            Field.optional("value_date", new DayType(), "2026-01-31");
+    public static final Field<Long> LEG = Field.optional("leg", FieldTypes.whole(0, 63), "0");
+    public static final Field<String> CAPTURED = Field.optional("hold_id", ID_TYPE, "h-1");
+    public static final Field<String> CAPTURED_QUERY =
+            Field.optionalQuery("hold_id", ID_TYPE, "h-1");
     public static final Field<String> REVERSED = Field.path("transfer_id", ID_TYPE, "t-1");
     public static final Field<String> REVERSAL_ID = id("r-1");
     public static final Field<String> GROUP_ID = id("g-1");
@@ -129,6 +138,10 @@ public final class WalletFields {
                     DESCRIPTION,
                     METADATA);
 
+    /** The same with a value date, which needs the scope {@code operate}. */
+    public static final List<Field<?>> OF_DATED_TRANSFER =
+            Stream.concat(OF_TRANSFER.stream(), Stream.of(VALUE_DATE)).toList();
+
     private WalletFields() {}
 
     /** The id of a request that moves or reserves money. */
@@ -139,6 +152,24 @@ public final class WalletFields {
     private static FieldType<String> currencyName() {
         return FieldTypes.text(
                 "^[^\\x00-\\x1f\\x7f]{1," + NAME_MAX + "}$", NAME_MAX, FieldType.INVALID_FIELD);
+    }
+
+    private static final class DayType implements FieldType<LocalDate> {
+        @Override
+        public Read<LocalDate> read(String name, Object raw) {
+            Optional<LocalDate> day =
+                    raw instanceof String text ? Note.day(text) : Optional.empty();
+            return day.map(Read::good)
+                    .orElseGet(() -> Read.bad(INVALID_FIELD, name, name + " must be a date"));
+        }
+
+        @Override
+        public Document schema() {
+            return out -> {
+                out.text("type", "string");
+                out.text("format", "date");
+            };
+        }
     }
 
     /** Reads a map of strings and enforces the size limits of metadata. */

@@ -7,6 +7,7 @@ import io.windlass.base.wire.Source;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.endpoint.Slots;
+import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.NamedRow;
@@ -17,7 +18,6 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,6 +71,9 @@ public abstract class Wallets implements ChannelState {
 
     /** The notices that external consumers get of an event. */
     public abstract List<Notice> notices(WalletEvent event, Moment moment);
+
+    /** The business events that an event stands for. */
+    public abstract List<BusinessEvent> businessEvents(WalletEvent event, Moment moment);
 
     /** The channels and clearing accounts between this partition and others. */
     public Crossings crossings() {
@@ -212,6 +215,15 @@ public abstract class Wallets implements ChannelState {
         return ids.find(Key.of(source, id));
     }
 
+    /**
+     * The sequence of the outcome of an id, or of the beginning of its open request; 0 if it is
+     * new.
+     */
+    public long sequenceOf(Id128 source, Id128 id) {
+        long begun = begun(source, id);
+        return begun != 0 ? begun : decided(source, id).map(DecidedId::sequence).orElse(0L);
+    }
+
     /** Whether an id of a source account was used. */
     public boolean isUsed(Id128 source, Id128 id) {
         return ids.contains(Key.of(source, id)) || begun(source, id) != 0;
@@ -245,11 +257,11 @@ public abstract class Wallets implements ChannelState {
 
     /** Returns all currencies by number. Reads the whole table, so avoid it on hot paths. */
     public List<Currency> allCurrencies() {
-        List<Currency> all = new ArrayList<>();
-        for (int number = 1; number <= currencies.count(); number++) {
-            all.add(currency(number));
+        Currency[] all = new Currency[(int) currencies.count()];
+        for (int number = 1; number <= all.length; number++) {
+            all[number - 1] = currency(number);
         }
-        return all;
+        return List.of(all);
     }
 
     public Optional<Currency> findCurrency(String code) {

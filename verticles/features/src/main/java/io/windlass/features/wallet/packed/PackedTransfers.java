@@ -30,6 +30,7 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.RowType;
+import java.util.BitSet;
 import java.util.Optional;
 
 /**
@@ -37,7 +38,7 @@ import java.util.Optional;
  *
  * <p>{@code op} is 1, the flag 4 chooses TC/C, and everything behind the flags is 0.
  */
-final class PackedTransfers extends PackedBytes<Wallets> {
+final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems {
 
     /** The estimated memory per command, including its result. */
     private static final int COMMAND_BYTES = 128;
@@ -54,6 +55,9 @@ final class PackedTransfers extends PackedBytes<Wallets> {
     /** The ids of these accounts, which are read there; null if that has failed. */
     private AccountId[] credited = {};
 
+    /** The items that were answered before they were routed. */
+    private final BitSet refused = new BitSet();
+
     private PackedTransfers(Packed.Caller caller, byte[] commands) {
         super(WalletPacked.TRANSFERS, caller, commands, TransferLayout.BYTES);
         this.results = new TransferResults(noted(), caller.reads());
@@ -69,7 +73,38 @@ final class PackedTransfers extends PackedBytes<Wallets> {
     }
 
     @Override
+    public StripedItems striped(int partitions) {
+        StripedItems striped = new StripedItems(caller().tenant());
+        for (int index = 0; index < count(); index++) {
+            if (isStriped(index, TransferLayout.DEBIT_AT)
+                    && isPlain(index)
+                    && word(index, TransferLayout.AMOUNT_AT) > 0) {
+                long debit = word(index, TransferLayout.DEBIT_AT);
+                striped.add(
+                        new StripedItems.Item(
+                                index,
+                                id(index),
+                                debit,
+                                word(index, TransferLayout.CREDIT_AT),
+                                currency(index),
+                                partitionOf(debit, partitions),
+                                partition(index, partitions)));
+            }
+        }
+        return striped;
+    }
+
+    @Override
+    public void refuse(Answer answer, int index) {
+        results.answered(index, answer, false);
+        refused.set(index);
+    }
+
+    @Override
     public int partition(int index, int partitions) {
+        if (refused.get(index)) {
+            return NOBODY;
+        }
         int debit = partitionOf(word(index, TransferLayout.DEBIT_AT), partitions);
         int credit = partitionOf(word(index, TransferLayout.CREDIT_AT), partitions);
         if (!isStriped(index, TransferLayout.DEBIT_AT)) {

@@ -4,11 +4,14 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.GuardedBatch;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.PlannedCommands;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.packed.ItemOutcomes;
@@ -19,6 +22,7 @@ import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +42,7 @@ import java.util.UUID;
  * <p>The partition caches the handles between prefetching and deciding, and uses one only if its
  * account has the expected name.
  */
-final class WrittenTransfers implements PackedItems<Wallets> {
+final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wallets> {
     /** The memory of a transfer that becomes a record, in bytes; the others take less. */
     private static final int COMMAND_BYTES = 512;
 
@@ -67,6 +71,9 @@ final class WrittenTransfers implements PackedItems<Wallets> {
     private final Map<Integer, Verb.Intent<Wallets>> records = new HashMap<>();
     private long[] words = new long[USUAL_ITEMS * WORDS];
     private int count;
+
+    /** The items that were answered before they were routed. */
+    private final BitSet refused = new BitSet();
 
     /** Creates an empty batch for {@code tenant}. */
     WrittenTransfers(int tenant, Catalog catalog, ItemTexts texts, ItemOutcomes outcomes) {
@@ -120,9 +127,30 @@ final class WrittenTransfers implements PackedItems<Wallets> {
     }
 
     @Override
+    public Optional<Plan<Wallets>> before(int partitions, int first) {
+        GuardedBatch batch = new GuardedBatch();
+        for (int index = 0; index < count && !catalog.striped().isEmpty(); index++) {
+            if (kind(index) == RECORD && records.get(index).spread().isPresent()) {
+                batch.add(index, record(index), records.get(index).route(), partitions);
+            } else if (kind(index) > RECORD && catalog.isStriped(pair(index, FROM))) {
+                Transfer transfer = transfer(index);
+                batch.add(index, transfer, catalog.route(transfer), partitions);
+            }
+        }
+        return batch.isEmpty()
+                ? Optional.empty()
+                : Optional.of(any -> batch.claim(partitions, first, this::refuse));
+    }
+
+    private void refuse(Answer answer, int index) {
+        outcomes.answered(index, answer, false);
+        refused.set(index);
+    }
+
+    @Override
     public int partition(int index, int partitions) {
         int kind = kind(index);
-        if (kind == NOTHING) {
+        if (kind == NOTHING || refused.get(index)) {
             return NOBODY;
         }
         if (partitions == 1) {

@@ -3,6 +3,7 @@ package io.windlass.features.wallet.saga;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.Phases;
 import io.windlass.features.wallet.ledger.Refusal;
 import io.windlass.features.wallet.ledger.Settled;
@@ -18,6 +19,7 @@ import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.EndingEvent;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Key;
+import java.util.function.Consumer;
 
 /**
  * A cross-partition transfer was settled or released at its source: command | transfer | partition
@@ -99,6 +101,11 @@ public record TransferEnded(
     @Override
     public Phases phases(Moment moment) {
         return SagaPhases.ended(this, moment);
+    }
+
+    @Override
+    public void countBusinessEvents(Wallets state, Moment moment, Consumer<String> counter) {
+        counter.accept(hasMoved() ? EventNames.TRANSFER_SUCCEEDED : EventNames.TRANSFER_REJECTED);
     }
 
     static TransferEnded read(Source source) {

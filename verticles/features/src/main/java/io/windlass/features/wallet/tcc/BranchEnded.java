@@ -44,6 +44,7 @@ public record BranchEnded(EndBranch cause, List<Share> shares, List<Posting> pos
         }
         TccGroups.of(state).forget(cause.id());
         if (!cause.isConfirmed()) {
+            Share.reverse(state, shares, true);
             return;
         }
         for (Share share : shares) {

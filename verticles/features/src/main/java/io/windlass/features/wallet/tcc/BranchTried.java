@@ -26,6 +26,7 @@ public record BranchTried(TryBranch cause, Optional<FailedLeg> failure, List<Pos
         state.channels().receive(cause.arrival());
         postings.forEach(posting -> state.post(posting, moment.sequence()));
         if (failure.isEmpty()) {
+            Share.reverse(state, cause.shares(), false);
             TccGroups.of(state).keep(new Branch(cause.id(), cause.shares(), false));
         } else {
             TccGroups.of(state).forgetCancelled(cause.id());

@@ -20,6 +20,12 @@ final class Changes {
     private final Wallets state;
     private final Map<Long, Sums> byHandle = new LinkedHashMap<>();
 
+    /**
+     * Whether a debit may spend what earlier shares bring, so that only an account's net debit is
+     * held. That is safe because a partition confirms all its shares in one event.
+     */
+    private boolean isNet;
+
     /** The changes of one account. */
     private record Sums(long posted, long held, long incoming) {
         private static final Sums NONE = new Sums(0, 0, 0);
@@ -38,9 +44,15 @@ final class Changes {
         return attempt(shares, false);
     }
 
-    /** Reserves {@code shares}; a later share cannot spend an earlier share's incoming money. */
+    /** Reserves {@code shares}; returns the first failure. */
     Optional<FailedLeg> reserve(List<Share> shares) {
+        isNet = isNet(shares);
         return attempt(shares, true);
+    }
+
+    /** Groups of format 2 hold every debit in full. */
+    private static boolean isNet(List<Share> shares) {
+        return !shares.isEmpty() && shares.get(0).note().hasDetails();
     }
 
     private Optional<FailedLeg> attempt(List<Share> shares, boolean isReserved) {
@@ -84,12 +96,13 @@ final class Changes {
                             0));
         }
         Sums sums = byHandle.getOrDefault(view.handle(), Sums.NONE);
+        long brought = isNet ? sums.incoming : 0;
         Optional<WalletRejection> no;
         if (share.gives()) {
-            long all = -share.amount() + (isReserved ? sums.held : -sums.posted);
+            long all = -share.amount() + (isReserved ? sums.held - brought : -sums.posted);
             no =
                     isReserved
-                            ? Transfer.refusalToHold(view, all, share.currency())
+                            ? Transfer.refusalToHold(view, Math.max(0, all), share.currency())
                             : Transfer.refusalToGive(view, Math.max(0, all), share.currency());
         } else {
             long all = share.amount() + (isReserved ? sums.incoming : sums.posted);
@@ -98,11 +111,17 @@ final class Changes {
                             ? Transfer.refusalToExpect(view, all, share.currency())
                             : Transfer.refusalToTake(view, Math.max(0, all), share.currency());
         }
-        return no.map(why -> Denial.of(why, view).with(sums.posted - sums.held));
+        // A leg that has gone back already must not be blamed on its receiver's balance.
+        boolean isSound = no.filter(why -> why != WalletRejection.INSUFFICIENT_FUNDS).isEmpty();
+        if (isSound && share.reversesTooMuch(state)) {
+            no = Optional.of(WalletRejection.REVERSAL_EXCEEDS_ORIGINAL);
+        }
+        return no.map(why -> Denial.of(why, view).with(sums.posted - sums.held + brought));
     }
 
     /** Settles the reserved {@code shares} if {@code isConfirmed}, otherwise releases them. */
     Changes end(List<Share> shares, boolean isConfirmed) {
+        isNet = isNet(shares);
         for (Share share : shares) {
             long amount = share.amount();
             add(
@@ -128,7 +147,11 @@ final class Changes {
         for (Map.Entry<Long, Sums> account : byHandle.entrySet()) {
             state.view(account.getKey(), view);
             Sums sums = account.getValue();
-            postings.add(Posting.of(state, view, sums.posted, sums.held, sums.incoming));
+            long net =
+                    Long.signum(sums.held)
+                            * Math.max(0, Math.abs(sums.held) - Math.abs(sums.incoming));
+            postings.add(
+                    Posting.of(state, view, sums.posted, isNet ? net : sums.held, sums.incoming));
         }
         return List.copyOf(postings);
     }

@@ -73,6 +73,7 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
     record GroupMoved(GroupTransfer group, List<Posting> postings) implements GroupEvent {
         @Override
         public void evolve(Wallets state, Moment moment) {
+            group.reverse(state, false);
             postings.forEach(posting -> state.post(posting, moment.sequence()));
             state.decide(group.first().decided(moment));
         }
@@ -146,6 +147,7 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
         @Override
         public void evolve(Wallets state, Moment moment) {
             postings.forEach(posting -> state.post(posting, moment.sequence()));
+            group.reverse(state, false);
             OpenGroup open = OpenGroup.of(group, moment);
             TccGroups.of(state).keep(open);
             for (int other : group.others()) {
@@ -199,6 +201,7 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
             postings.forEach(posting -> state.post(posting, moment.sequence()));
             TccGroups.of(state).end(open.id());
             if (!hasMoved()) {
+                group().reverse(state, true);
                 open.tried().forEach(other -> BranchEnded.order(state, moment, open, other, false));
             }
             state.decide(group().first().decided(moment));

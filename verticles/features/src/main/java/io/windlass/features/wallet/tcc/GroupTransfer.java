@@ -1,6 +1,11 @@
 package io.windlass.features.wallet.tcc;
 
+import io.windlass.base.wire.Sink;
+import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.IdsClaimed;
+import io.windlass.features.wallet.ledger.Metadata;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletCommand;
@@ -75,7 +80,7 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
 
     @Override
     public int bytes() {
-        return LEG_BYTES * legs.size();
+        return LEG_BYTES * legs.size() + (first().note().hasText() ? Metadata.COMMAND_BYTES : 0);
     }
 
     @Override
@@ -89,7 +94,30 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
         return state.stripes()
                 .misrouted(first(), moment)
                 .or(() -> first().recall(state))
-                .orElseGet(() -> decideNew(state));
+                .orElseGet(() -> claims(state, moment).before(state, () -> decideNew(state)));
+    }
+
+    /** The claims of the id for the other payers whose names belong to this partition. */
+    private ClaimIds claims(Wallets state, Moment moment) {
+        return ClaimIds.ofGroup(
+                first(),
+                legs.stream()
+                        .filter(
+                                leg ->
+                                        state.stripes()
+                                                .isHome(
+                                                        leg.transfer().from().name(),
+                                                        leg.from() == Leg.HERE,
+                                                        moment))
+                        .map(leg -> leg.transfer().from().name()),
+                moment);
+    }
+
+    /** Records the reversals that the coordinator's accounts pay, or undoes that. */
+    void reverse(Wallets state, boolean isUndone) {
+        if (first().note().original().isPresent()) {
+            Share.reverse(state, Share.of(legs, Leg.HERE), isUndone);
+        }
     }
 
     private Outcome<Wallets> decideNew(Wallets state) {
@@ -103,14 +131,14 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
         if (others.isEmpty()) {
             return Outcome.logged(new GroupEvent.GroupMoved(this, changes.postings()));
         }
+        if (!isSingle && legsBytes() > SHARES_BYTES_MAX) {
+            return tooLong();
+        }
         for (int other : others) {
             if (!isSingle
                     && Share.of(legs, other).stream().mapToInt(Share::bytes).sum()
                             > SHARES_BYTES_MAX) {
-                return WalletCommand.malformed(
-                        FieldType.INVALID_FIELD,
-                        "legs",
-                        "the ids of the legs are too long: use fewer legs or a shorter id");
+                return tooLong();
             }
             Optional<Unavailable> full = Crossings.refusal(state.channels(), other);
             if (full.isPresent()) {
@@ -118,6 +146,20 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
             }
         }
         return Outcome.logged(new GroupEvent.GroupBegun(this, changes.postings()));
+    }
+
+    private int legsBytes() {
+        Sink sink = new Sink(LEG_BYTES);
+        legs.forEach(leg -> leg.write(sink));
+        return sink.length();
+    }
+
+    /** Refuses a group whose legs do not fit into a row or a message. */
+    public static Outcome<Wallets> tooLong() {
+        return WalletCommand.malformed(
+                FieldType.INVALID_FIELD,
+                "legs",
+                "the ids of the legs are too long: use fewer legs or a shorter id");
     }
 
     @Override
@@ -136,12 +178,21 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
         }
         Differences differs = new Differences();
         if (first instanceof GroupEvent event && event.isGroup()) {
-            differs.compare("legs", transfers(), event.group().transfers());
+            // The legs of a reversal follow from what was left to reverse.
+            if (first().note().original().isEmpty()) {
+                differs.compare("legs", transfers(), event.group().transfers());
+            }
+            first().note().compare(event.group().first().note(), differs);
         } else {
-            boolean hasHoldLegs = first instanceof TransferEvent other && other.isGroup();
-            differs.add(hasHoldLegs ? "legs" : Transfer.OPERATION);
+            differs.add(isOfGroup(first) ? "legs" : Transfer.OPERATION);
         }
         return WalletDocuments.mismatch(instance(), differs, moment);
+    }
+
+    /** Whether {@code event} has taken its id for a group. */
+    public static boolean isOfGroup(Event<Wallets> event) {
+        return event instanceof IdsClaimed
+                || (event instanceof TransferEvent other && other.isGroup());
     }
 
     /** The members that a problem has about it. */
@@ -150,7 +201,7 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
     }
 
     private List<Transfer> transfers() {
-        return legs.stream().map(Leg::transfer).toList();
+        return legs.stream().map(leg -> leg.transfer().with(Note.NONE)).toList();
     }
 
     @Override

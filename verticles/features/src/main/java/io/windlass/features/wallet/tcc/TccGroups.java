@@ -5,6 +5,7 @@ import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.table.TableSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -57,6 +58,15 @@ public final class TccGroups {
 
     public void keep(Branch branch) {
         branches.put(branch);
+    }
+
+    /** Keeps what a hold of another partition still brings. */
+    public void expect(OpenGroup.Id hold, Share rest) {
+        if (rest.amount() == 0) {
+            forget(hold);
+        } else {
+            keep(new Branch(hold, List.of(rest), false));
+        }
     }
 
     public void forget(OpenGroup.Id id) {

@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.features.wallet.PartitionedWallet;
+import io.windlass.features.wallet.holds.LegSamples;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.Members;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -78,16 +80,41 @@ class StripeTest {
     }
 
     @Test
-    void anIdCountsWithinThePartitionOfItsReceiver() {
-        wallet.transfer("t", "bank", in(2), "2.00");
-        Map<String, Object> id = Map.of("transaction_id", "t", "from_account", "bank");
-        has(wallet.call(FIND, id), "'amount':'2.00'");
-        has(wallet.transfer("t", "bank", in(2), "3.00"), "idempotency-mismatch");
+    void anIdPaysOnceWhicheverPartitionItsReceiverIsIn() {
+        for (int first = 1; first <= 4; first++) {
+            String id = "t-" + first;
+            String paid = wallet.transfer(id, "bank", in(first), "2.00");
+            for (int again = 1; again <= 4; again++) {
+                has(
+                        wallet.transfer(id, "bank", in(again), "2.00"),
+                        again == first ? paid : "'differs':['to_account']");
+            }
+            has(wallet.hold(id, "bank", in(first), "2.00"), "idempotency-mismatch");
+            has(
+                    wallet.call(FIND, Map.of("transaction_id", id, "from_account", "bank")),
+                    "'to_account':'" + in(first));
+        }
+        wallet.stands("bank", "-48.00", "0.00", "0.00");
+    }
 
-        has(wallet.transfer("t", "bank", in(3), "3.00"), "DONE");
-
+    @Test
+    void theIdsThatFormat2HasStoredStayRecognised() {
+        wallet.writeDetails(false);
+        wallet.open("old", "external");
+        String paid = wallet.transfer("t", "old", in(2), "2.00");
+        wallet.transfer("twice", "old", in(2), "1.00");
+        String second = wallet.transfer("twice", "old", in(3), "3.00");
+        wallet.writeDetails(true);
+        for (int again = 1; again <= 4; again++) {
+            has(
+                    wallet.transfer("t", "old", in(again), "2.00"),
+                    again == 2 ? paid : "idempotency-mismatch");
+        }
+        assertEquals(second, wallet.transfer("twice", "old", in(3), "3.00"));
+        Map<String, Object> id = Map.of("transaction_id", "twice", "from_account", "old");
         has(wallet.call(FIND, id), "invalid-field to_account");
         has(wallet.call(FIND, id, "to_account", in(3)), "'amount':'3.00'");
+        wallet.stands("old", "-6.00", "0.00", "0.00");
     }
 
     @Test
@@ -124,12 +151,12 @@ class StripeTest {
         for (int partition = 1; partition <= 4; partition++) {
             List<?> legs =
                     List.of(
-                            order("", "bank", in(partition), "5.00"),
-                            order("", in(partition), "fees", "15.00"));
+                            LegSamples.transfer("bank", in(partition), "5.00"),
+                            LegSamples.transfer(in(partition), "fees", "15.00"));
             has(
                     wallet.call(
                             "POST /v1/transfers/group",
-                            Map.of("transaction_id", "g", "legs", legs)),
+                            Map.of("transaction_id", "g" + partition, "legs", legs)),
                     "DONE");
         }
         wallet.stands("fees", "60.00", "0.00", "0.00");
@@ -175,11 +202,13 @@ class StripeTest {
                 "FROZEN_DEBIT",
                 "'posted':'-40.00'");
         for (int partition = 1; partition <= 4; partition++) {
-            has(wallet.transfer("t-1", "bank", in(partition), "1.00"), "source-frozen");
+            has(
+                    wallet.transfer("t-1-" + partition, "bank", in(partition), "1.00"),
+                    "source-frozen");
         }
         wallet.act("bank", "unfreeze");
         for (int partition = 1; partition <= 4; partition++) {
-            has(wallet.transfer("t-2", "bank", in(partition), "1.00"), "DONE");
+            has(wallet.transfer("t-2-" + partition, "bank", in(partition), "1.00"), "DONE");
         }
     }
 
@@ -213,6 +242,7 @@ class StripeTest {
     @Test
     void theStatementAndPastBalancesAddUpAllStripes() {
         for (int i = 0; i < 300; i++) {
+            wallet.pass(Duration.ofSeconds(1));
             wallet.transfer("t-" + i, "bank", in(i < 150 ? 2 : 1 + i * i % 7 % 4), "10.00");
         }
 

@@ -82,7 +82,7 @@ class EventPageTest {
                         List.of("a7", "nobody", "a3", "a1"),
                         "cut",
                         cut));
-        assertTrue(now.endsWith("\"missing\":[\"nobody\"]}"), now);
+        assertTrue(now.endsWith("\"missing\":[\"nobody\"],\"in_transit\":[]}"), now);
     }
 
     private String call(String endpoint, Object... fields) {

@@ -58,8 +58,9 @@ class StatementTest {
         return "{\"position\":\"1:%s\",\"time\":\"2027-01-15T08:00:00.%sZ\",\"type\":\"%s\","
                         .formatted(sequence, nanos, type)
                 + "\"transaction_id\":null,\"counterparty\":null,"
-                + "\"amount\":\"%s\",\"direction\":\"%s\",\"balance_after\":\"%s\"}"
-                        .formatted(amount, direction, after);
+                + "\"amount\":\"%s\",\"direction\":\"%s\",\"balance_after\":\"%s\","
+                        .formatted(amount, direction, after)
+                + "\"description\":\"\",\"leg\":0,\"value_date\":null}";
     }
 
     @Test

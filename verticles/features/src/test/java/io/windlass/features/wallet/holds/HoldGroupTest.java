@@ -37,7 +37,7 @@ class HoldGroupTest {
     }
 
     @Test
-    void legsInOnePartitionTakeOneEventAndSeeEachOther() {
+    void legsInOnePartitionMoveInOneEventAndSeeEachOther() {
         String shop = A + ":shop";
         wallet.open(shop, "customer", "affinity", true);
         wallet.hold("old", A, "", "10.00");
@@ -52,7 +52,7 @@ class HoldGroupTest {
                         transfer(shop, "bank", "1.00")),
                 "DONE {'status':'SUCCEEDED','transaction_id':'g'");
 
-        assertEquals(logged + 1, wallet.at(1).log().size());
+        assertEquals(logged + 2, wallet.at(1).log().size(), "the claim of the id, and the group");
         wallet.stands(A, "6.00", "5.00", "0.00");
         wallet.stands(shop, "3.00", "0.00", "5.00");
         has(wallet.findHold("old", A), "'status':'VOIDED'");
@@ -267,8 +267,9 @@ class HoldGroupTest {
         has(wallet.read(C, "/statement"), row.formatted(A, "credit"));
         has(
                 wallet.call("GET /v1/audit/journal", Map.of()),
-                "g-1\\u000a    " + C + "  4.00 USD\\u000a    %transit  -4.00 USD",
-                "g-2\\u000a    " + B + "  -3.00 USD");
+                "g-1\\u000a    %transit  -4.00 USD\\u000a    " + C + "  4.00 USD",
+                "g-2\\u000a    " + B + "  -2.00 USD",
+                "g-2\\u000a    " + B + "  -1.00 USD");
         has(wallet.call("GET /v1/events", Map.of(), "types", "PartEnded"), "'posted':'14.00'");
         String cut = before.replaceAll(".*\"cut\":\"([^\"]+)\".*", "$1");
         assertEquals(before, wallet.call("GET /v1/audit/trial-balance", Map.of("cut", cut)));

@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.holds;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.accounts.AccountChange;
 import io.windlass.features.wallet.accounts.AccountEvent;
 import io.windlass.features.wallet.accounts.OpenAccount;
@@ -36,6 +37,7 @@ import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
+import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +55,7 @@ public final class HoldSamples {
         HoldCommand.Target target = new HoldCommand.Target(7, "alice", order.id());
         CommandId id = CommandId.of("c-1");
         HoldCommand.CaptureHold capture =
-                new HoldCommand.CaptureHold(target, id, "bob", "0.17", true, false);
+                new HoldCommand.CaptureHold(target, id, "bob", "0.17", true, false, Note.NONE);
         Posting from = new Posting(0x33, 0x34, 0x35, 0x36, 0x37, 0, Skips.NONE);
         Posting to = new Posting(0x43, 0x44, 0x45, 0x46, 0x47, 1, new Skips(0x40, 0, 0));
         Release release = new Release(hold, from, Optional.of(to));
@@ -125,7 +127,8 @@ public final class HoldSamples {
         samples.put("HoldAnswered", new HoldAnswered(hear, across, List.of(from), 0x64));
         samples.put(
                 "BranchPaid",
-                new BranchPaid(new PayBranch(arrival, open.id(), 7, 5, 6), shares.get(0), to));
+                new BranchPaid(
+                        new PayBranch(arrival, open.id(), 7, 5, 6, List.of()), shares.get(0), to));
         samples.put(
                 "BranchEnded",
                 new BranchEnded(new EndBranch(arrival, open.id(), 7, true), shares, postings));
@@ -152,7 +155,9 @@ public final class HoldSamples {
         HearPart hear =
                 new HearPart(arrival, across.id(), id, step, Optional.of(failure), owed, 0x63);
         Optional<OpenHoldGroup.Capture> single =
-                Optional.of(new OpenHoldGroup.Capture(capture, 0x71, 0x72, 0x73));
+                Optional.of(
+                        new OpenHoldGroup.Capture(
+                                OpenHoldGroup.Wish.of(capture), 0x71, 0x72, 0x73));
         OpenHoldGroup open =
                 OpenHoldGroup.of(across.id(), group, order, single, owed, new Moment(1, 2, 3))
                         .heard(hear);
@@ -190,5 +195,60 @@ public final class HoldSamples {
                 "StripeReported",
                 new StripingEvent.StripeReported(
                         new StripingCommand.ReportStripe(arrival, stripe.name(), balances)));
+    }
+
+    /** The events whose layouts format 3 has extended. */
+    public static Map<String, Event<Wallets>> withDetails() {
+        CommandId id = CommandId.of("c-1");
+        Note note =
+                new Note(
+                                "tea",
+                                Metadata.NONE,
+                                Optional.of(
+                                        new Note.Original(
+                                                id, 0x31, true, Optional.of(new Id128(1, 2)))))
+                        .dated(Optional.of(LocalDate.of(2026, 1, 31)))
+                        .paidBy("h-1");
+        Transfer paid = Transfer.of(id, 7, "alice", "bob", 0x32, 0x33);
+        Share share = Share.taken(3, paid, 4).with(note);
+        HoldLeg leg =
+                new HoldLeg(
+                                1,
+                                HoldLeg.Op.CAPTURE,
+                                new HoldLeg.Side("alice", 1),
+                                new HoldLeg.Side("", 1),
+                                0,
+                                0,
+                                new HoldLeg.Terms(id, 0, "", true))
+                        .with(note)
+                        .with(new HoldLeg.Funding(new HoldLeg.Side("bob", 2), 0x34, 0x35, true));
+        Denial denial = new Denial(WalletRejection.HOLD_IN_USE, 0);
+        return Map.of(
+                "BranchPaid-details",
+                        new BranchPaid(
+                                new PayBranch(
+                                        new Arrival(8, 9),
+                                        OpenGroup.Id.of(paid),
+                                        7,
+                                        5,
+                                        6,
+                                        List.of(share)),
+                                share.with(Note.NONE),
+                                new Posting(1, 2, 3, 4, 5, 0, Skips.NONE)),
+                "HoldGroupRefused-details",
+                        new HoldGroupEvent.HoldGroupRefused(
+                                new HoldGroup(id, 7, List.of(leg), true), new FailedLeg(1, denial)),
+                "CaptureRefused-details",
+                        new HoldEvent.CaptureRefused(
+                                new HoldCommand.CaptureHold(
+                                        new HoldCommand.Target(7, "alice", id),
+                                        id,
+                                        "bob",
+                                        "1",
+                                        false,
+                                        true,
+                                        note),
+                                Hold.of(paid, 0, new Moment(1, 1, 1)),
+                                denial));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.wallet.WalletFixture;
 import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
@@ -134,7 +135,8 @@ class HoldTest {
         wallet.hold("h-1", "alice", "shop", "7.00", 1);
         HoldCommand.Target target = new HoldCommand.Target(0, "alice", id("h-1"));
         long end = Holds.of(wallet.state()).find(target.key()).orElseThrow().expiresAtNanos();
-        HoldCommand capture = new HoldCommand.CaptureHold(target, id("c"), "", "", false, false);
+        HoldCommand capture =
+                new HoldCommand.CaptureHold(target, id("c"), "", "", false, false, Note.NONE);
         for (long time = end - 1; time <= end + 1; time++) {
             Moment now = new Moment(1, wallet.logged() + 1L, time);
             assertEquals(time < end, capture.decide(wallet.state(), now) instanceof Outcome.Logged);
@@ -261,7 +263,7 @@ class HoldTest {
     }
 
     @Test
-    void aStatementNamesTheHoldThatHasPaid() {
+    void aStatementNamesTheCaptureThatHasPaid() {
         wallet.hold("h-1", "alice", "shop", "5.00", HOUR);
         wallet.onHold(CAPTURE, "h-1", "alice", "c-1", AMOUNT, "1.00");
         wallet.submit(across("h-2", "2.00"));
@@ -270,7 +272,7 @@ class HoldTest {
         wallet.carry();
         String shop = wallet.call("GET /v1/accounts/{account_id}/statement", "account_id", "shop");
         has(shop, "\"transaction_id\":\"c-1\",\"counterparty\":\"alice\",\"amount\":\"1.00\"");
-        has(shop, "\"transaction_id\":\"h-2\",\"counterparty\":\"alice\",\"amount\":\"2.00\"");
+        has(shop, "\"transaction_id\":\"c-2\",\"counterparty\":\"alice\",\"amount\":\"2.00\"");
     }
 
     @Test

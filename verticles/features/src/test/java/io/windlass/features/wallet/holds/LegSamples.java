@@ -7,7 +7,7 @@ import java.util.Map;
 public final class LegSamples {
     private LegSamples() {}
 
-    static Map<String, Object> transfer(String from, String to, String amount) {
+    public static Map<String, Object> transfer(String from, String to, String amount) {
         return Map.of("from_account", from, "to_account", to, "amount", amount, "currency", "USD");
     }
 
@@ -18,11 +18,11 @@ public final class LegSamples {
         return leg;
     }
 
-    static Map<String, Object> capture(String id, String from, Object... more) {
+    public static Map<String, Object> capture(String id, String from, Object... more) {
         return leg("capture", id, from, more);
     }
 
-    static Map<String, Object> release(String id, String from) {
+    public static Map<String, Object> release(String id, String from) {
         return leg("void", id, from);
     }
 

@@ -35,7 +35,8 @@ class WalletTransferTest {
                         + "\"to_account\":\"alice\",\"amount\":\"25.00\",\"currency\":\"USD\","
                         + "\"position\":\"1:4\",\"time\":\"2027-01-15T08:00:00.003000009Z\","
                         + "\"reversed\":\"0.00\",\"reversals\":[],\"reverses\":null,"
-                        + "\"description\":\"\",\"metadata\":{}}",
+                        + "\"description\":\"\",\"metadata\":{},"
+                        + "\"value_date\":null,\"hold_id\":null}",
                 lookUp("t-1", "bank"));
     }
 

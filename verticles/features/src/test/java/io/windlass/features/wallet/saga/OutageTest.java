@@ -91,7 +91,7 @@ class OutageTest {
     /** T24. */
     @Test
     void participantsThatHaveTriedWaitForTheirCoordinator() {
-        group(order("", in(1), in(2), "1.00"), order("", in(3), in(2), "2.00"));
+        group(LegSamples.transfer(in(1), in(2), "1.00"), LegSamples.transfer(in(3), in(2), "2.00"));
         wallet.carry(1, 2);
         wallet.carry(1, 3);
 
@@ -106,7 +106,9 @@ class OutageTest {
     /** T31, T32: a failure frees reservations, each once, and takes no posted money back. */
     @Test
     void aFailedStepIsCompensatedThoughTheReceiverHasSpentEverything() {
-        group(order("", in(1), in(2), "1.00"), order("", in(3), in(2), "11.00"));
+        group(
+                LegSamples.transfer(in(1), in(2), "1.00"),
+                LegSamples.transfer(in(3), in(2), "11.00"));
         wallet.carry(1, 2);
 
         has(wallet.transfer("more", in(2), "bank", "11.00"), "insufficient-funds");
@@ -151,13 +153,15 @@ class OutageTest {
     void theLargestGroupMovesNothingUntilItsLastPartitionIsBack() {
         Object[] legs = new Object[64];
         Arrays.setAll(
-                legs, i -> order("", in(1 + i % 4), in(1 + (i + 1) % 4), "0.0" + (1 + i % 4)));
+                legs,
+                i -> LegSamples.transfer(in(1 + i % 4), in(1 + (i + 1) % 4), "0.0" + (1 + i % 4)));
         group(legs);
 
         wallet.carryAll(4);
         wallet.pass(Duration.ofHours(1));
-        wallet.stands(in(1), "10.00", "0.16", "0.64");
-        wallet.stands(in(3), "10.00", "0.48", "0.32");
+        // Only the net debit of an account is held.
+        wallet.stands(in(1), "10.00", "0.00", "0.64");
+        wallet.stands(in(3), "10.00", "0.16", "0.32");
 
         rest("10.48", "9.84", "9.84", "9.84");
     }
@@ -187,13 +191,13 @@ class OutageTest {
                     amount ->
                             wallet.group(
                                     "g" + to,
-                                    order("", in(1), to, amount),
-                                    order("", in(3), to, "1")));
+                                    LegSamples.transfer(in(1), to, amount),
+                                    LegSamples.transfer(in(3), to, "1")));
             repeat(
                     amount ->
                             wallet.group(
                                     "h" + to,
-                                    order("", in(1), to, amount),
+                                    LegSamples.transfer(in(1), to, amount),
                                     LegSamples.hold(to, in(3), "1")));
         }
         repeat(
@@ -263,8 +267,8 @@ class OutageTest {
     @Test
     void aGroupWhoseIdsDoNotFitIntoAMessageIsRefused() {
         String far = in(2) + ":" + "x".repeat(250);
-        List<Object> legs = new ArrayList<>(List.of(order("", in(1), in(2), "1.00")));
-        legs.addAll(Collections.nCopies(63, order("", far + "a", far + "b", "1.00")));
+        List<Object> legs = new ArrayList<>(List.of(LegSamples.transfer(in(1), in(2), "1.00")));
+        legs.addAll(Collections.nCopies(63, LegSamples.transfer(far + "a", far + "b", "1.00")));
 
         has(
                 wallet.call(GROUP, Map.of("transaction_id", "g".repeat(256), "legs", legs)),

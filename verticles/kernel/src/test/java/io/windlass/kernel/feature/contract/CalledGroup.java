@@ -85,6 +85,9 @@ public record CalledGroup<S>(Feature<S> feature, List<LiveRun<S>> partitions) {
         Verb.Gathering<S> gathering = (Verb.Gathering<S>) asking;
         while (true) {
             for (int i = 0; i < partitions.size(); i++) {
+                if (!gathering.asks(i, partitions.size())) {
+                    continue;
+                }
                 Answer part = partitions.get(i).ask(gathering.question(i));
                 if (!(part instanceof Answer.Accepted)) {
                     return part;

@@ -348,13 +348,17 @@ public final class LiveRun<S> {
     }
 
     private Answer log(Outcome.Logged<S> logged) {
-        Event<S> first = logged.events().get(0);
-        Command<S> cause = first.cause(readOnly);
-        fetch(cause);
-        Outcome<S> again = cause.decide(readOnly, next());
-        assertEquals(logged, again, "the cause of an event comes to another outcome");
         Answer last = Answer.done(out -> {});
-        for (Event<S> event : logged.events()) {
+        List<Event<S>> events = logged.events();
+        int decidedAgain = 0;
+        for (int i = 0; i < events.size(); i++) {
+            Event<S> event = events.get(i);
+            if (i == decidedAgain) {
+                Command<S> cause = event.cause(readOnly);
+                fetch(cause);
+                Outcome<S> again = cause.decide(readOnly, next());
+                decidedAgain += Causes.check(again, events.subList(i, events.size()));
+            }
             Moment moment = next();
             byte[] bytes = messages.roundTrip(event);
             event.evolve(decided, moment);

@@ -1,0 +1,139 @@
+package io.windlass.server.it.wallet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.base.client.Await;
+import io.windlass.edge.client.Leg;
+import io.windlass.edge.client.StatementPage;
+import io.windlass.edge.client.Windlass;
+import io.windlass.kernel.endpoint.Slots;
+import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One node with four partitions: ids of a striped payer, the typed client, and business events. */
+class PaysOnceIT {
+    private static final List<String> CUSTOMERS =
+            IntStream.rangeClosed(0, 3).mapToObj(index -> Slots.idIn(0, index, 4)).toList();
+
+    @TempDir private static Path data;
+    private static RunningServer server;
+    private static Client http;
+    private static Windlass node;
+
+    @BeforeAll
+    static void start() throws IOException {
+        int port = Launch.freePort();
+        server =
+                Launch.on(data)
+                        .with("groups.money.partitions=4")
+                        .with("binary.port=" + port)
+                        .startReady();
+        http = server.client();
+        node = Windlass.connect("127.0.0.1", port);
+        node.openAccount("bank", "USD", "external");
+        CUSTOMERS.forEach(customer -> node.openAccount(customer, "USD"));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+        server.close();
+    }
+
+    @Test
+    void anIdOfAStripedPayerPaysOnceOnEveryPath() {
+        node.openAccount("payroll", "USD", "external");
+        UUID id = UUID.randomUUID();
+        List<String> items =
+                CUSTOMERS.stream()
+                        .map(to -> Bodies.transfer("payroll", to, "1.00", id.toString()))
+                        .toList();
+
+        JsonNode results =
+                http.post(
+                                "/v1/transfers/batch",
+                                "{\"transfers\":[" + String.join(",", items) + "]}")
+                        .json();
+
+        assertEquals(
+                Collections.nCopies(3, "idempotency-mismatch"), results.findValuesAsText("code"));
+        http.send("POST", "/v1/transfers/batch", "application/x-ndjson", String.join("\n", items));
+        for (int i = 1; i < items.size(); i++) {
+            http.post("/v1/transfers", items.get(i)).has("/code", "idempotency-mismatch");
+            assertEquals(
+                    "idempotency-mismatch",
+                    node.pay(id, "payroll", CUSTOMERS.get(i), 100).reason());
+        }
+        assertEquals(new BigDecimal("-1.00"), node.balance("payroll").posted());
+    }
+
+    @Test
+    void theClientHoldsCapturesAndRefunds() {
+        String buyer = "buyer";
+        String shop = CUSTOMERS.get(1);
+        BigDecimal four = new BigDecimal("4.00");
+        node.openAccount(buyer, "USD");
+        assertTrue(node.pay(UUID.randomUUID(), "bank", buyer, 10_00).succeeded());
+
+        assertTrue(node.hold("h", buyer, shop, BigDecimal.TEN, "USD", Duration.ZERO).succeeded());
+        assertEquals(
+                Optional.of(new BigDecimal("6.00")),
+                node.capture("c", "h", buyer, four, false).remaining());
+        assertTrue(node.voidHold("v", "h", buyer).succeeded());
+        assertEquals(
+                OptionalInt.of(1),
+                node.group(
+                                "g",
+                                List.of(
+                                        Leg.transfer(buyer, shop, four, "USD"),
+                                        Leg.transfer(buyer, "bank", four, "USD")))
+                        .failedLeg());
+        Await.until(() -> node.balance(shop).posted().compareTo(four) >= 0);
+        assertTrue(node.reverse("r", "c", buyer).succeeded());
+
+        assertEquals("reversal-exceeds-original", node.reverse("r-2", "c", buyer).reason());
+        StatementPage statement = node.statement(buyer);
+        assertEquals(new BigDecimal("10.00"), statement.closing());
+        assertEquals(
+                List.of("c", "r"),
+                statement.rows().stream().skip(2).map(StatementPage.Row::transactionId).toList());
+    }
+
+    @Test
+    void aBusinessEventReachesWebhooksAndItsCounter() {
+        http.put(
+                        "/v1/webhooks/w",
+                        "{\"url\":\"http://127.0.0.1:%d/\",\"events\":[\"account.frozen\"]}"
+                                .formatted(Launch.freePort()))
+                .expect(201);
+        node.openAccount("suspect", "USD");
+
+        String counted = "windlass_business_events.*account.frozen.* 1(\\.0)?";
+        http.post("/v1/accounts/suspect/freeze", "{\"direction\":\"both\"}").expect(200);
+
+        Await.untilAsserted(
+                () ->
+                        http.get("/v1/webhooks/w/deliveries")
+                                .has("/deliveries/0/event", "account.frozen"));
+        Await.until(
+                () -> http.get("/metrics").body().lines().anyMatch(line -> line.matches(counted)));
+    }
+}

@@ -1,0 +1,114 @@
+package io.windlass.features.wallet.api;
+
+import io.windlass.features.wallet.holds.Fundings;
+import io.windlass.features.wallet.holds.HoldGroup;
+import io.windlass.features.wallet.holds.HoldLeg;
+import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.tcc.GroupTransfer;
+import io.windlass.features.wallet.tcc.Leg;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.CommandId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Places the legs of a group in their partitions; that of the first leg coordinates.
+ *
+ * @param routes one for each leg
+ * @param isAwaited whether the client waits for the final outcome
+ */
+record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean isAwaited) {
+    Verb.Intent<Wallets> ofTransfers(List<Transfer> transfers) {
+        List<String> payers = transfers.stream().map(leg -> leg.from().text()).distinct().toList();
+        return new GuardedRequest(
+                        catalog,
+                        id,
+                        payers,
+                        intent(
+                                places ->
+                                        new GroupTransfer(
+                                                legs(transfers, places), isAwaited, false)))
+                .guarded();
+    }
+
+    Verb.Intent<Wallets> ofHoldLegs(List<HoldLeg> legs) {
+        HoldGroup group = new HoldGroup(id, tenant(), legs, isAwaited);
+        List<String> payers = group.payers().stream().map(HoldLeg.Side::account).toList();
+        GuardedRequest request =
+                new GuardedRequest(
+                        catalog,
+                        id,
+                        payers,
+                        intent(
+                                places ->
+                                        new HoldGroup(
+                                                id, tenant(), placed(legs, places), isAwaited)));
+        return request.spread(first -> partitions -> fund(request, partitions, first));
+    }
+
+    /** Finds the legs that fund others, then runs the request. */
+    private Plan.Step<Wallets> fund(GuardedRequest request, int partitions, int first) {
+        Verb.Intent<Wallets> intent = request.intent().in(partitions, first);
+        HoldGroup group = (HoldGroup) intent.command();
+        if (!group.note().hasDetails()
+                || group.legs().stream()
+                        .allMatch(leg -> leg.from().partition() == group.coordinator())) {
+            return request.begin(partitions, first);
+        }
+        return new Fundings(tenant(), group.legs(), catalog)
+                .find(
+                        first,
+                        legs ->
+                                new GuardedRequest(
+                                                catalog,
+                                                id,
+                                                request.payers(),
+                                                new Verb.Intent<>(
+                                                        intent.route(),
+                                                        new HoldGroup(
+                                                                id, tenant(), legs, isAwaited)))
+                                        .begin(partitions, first));
+    }
+
+    private int tenant() {
+        return routes.get(0).tenant();
+    }
+
+    private Verb.Intent<Wallets> intent(Function<Verb.Places, Command<Wallets>> group) {
+        String[] ids =
+                routes.stream().flatMap(route -> route.ids().stream()).toArray(String[]::new);
+        return new Verb.Intent<>(
+                Route.of(tenant(), ids), group.apply(any -> Leg.HERE), Optional.of(group));
+    }
+
+    private List<HoldLeg> placed(List<HoldLeg> legs, Verb.Places places) {
+        List<HoldLeg> placed = new ArrayList<>();
+        for (HoldLeg leg : legs) {
+            List<String> ids = routes.get(leg.index()).ids();
+            placed.add(leg.in(places.of(ids.get(0)), places.of(ids.get(ids.size() - 1))));
+        }
+        return List.copyOf(placed);
+    }
+
+    private List<Leg> legs(List<Transfer> transfers, Verb.Places places) {
+        int here = places.of(routes.get(0).ids().get(0));
+        Verb.Places others = name -> places.of(name) == here ? Leg.HERE : places.of(name);
+        List<Leg> legs = new ArrayList<>();
+        for (int i = 0; i < transfers.size(); i++) {
+            List<String> ids = routes.get(i).ids();
+            legs.add(
+                    new Leg(
+                            transfers.get(i),
+                            others.of(ids.get(0)),
+                            others.of(ids.get(ids.size() - 1))));
+        }
+        return List.copyOf(legs);
+    }
+}

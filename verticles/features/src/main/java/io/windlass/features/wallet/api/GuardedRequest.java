@@ -1,0 +1,125 @@
+package io.windlass.features.wallet.api;
+
+import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.IdClaim;
+import io.windlass.features.wallet.ledger.IdGuard;
+import io.windlass.features.wallet.ledger.IdUse;
+import io.windlass.features.wallet.ledger.IdsClaimed;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.IdempotentCommand;
+import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/**
+ * Runs a request whose id counts for payers outside the partition that decides it: an {@link
+ * IdGuard} first, then the request, or else its comparison with the one that has the id.
+ *
+ * @param payers each once; the outcome is stored under the first one
+ */
+record GuardedRequest(
+        Catalog catalog, CommandId id, List<String> payers, Verb.Intent<Wallets> intent) {
+
+    /** The intent of a transfer, guarded if its payer is striped. */
+    static Verb.Intent<Wallets> of(
+            Catalog catalog, Transfer transfer, Verb.Intent<Wallets> intent) {
+        return catalog.isStriped(transfer.from().name())
+                ? new GuardedRequest(
+                                catalog, transfer.id(), List.of(transfer.from().text()), intent)
+                        .guarded()
+                : intent;
+    }
+
+    /** The intent, which a group of several partitions runs as {@link #begin}. */
+    Verb.Intent<Wallets> guarded() {
+        return spread(first -> partitions -> begin(partitions, first));
+    }
+
+    /** The intent, which a group of several partitions runs as {@code plan}. */
+    Verb.Intent<Wallets> spread(IntFunction<Plan<Wallets>> plan) {
+        return new Verb.Intent<>(
+                intent.route(), intent.command(), intent.across(), Optional.of(plan));
+    }
+
+    /** {@code first} is the number of the group's lowest partition. */
+    Plan.Step<Wallets> begin(int partitions, int first) {
+        int tenant = intent.route().tenant();
+        IdUse use =
+                new IdUse(
+                        id,
+                        intent.route().deciding().partition(partitions).orElseThrow(),
+                        payers.stream()
+                                .map(payer -> IdUse.Payer.of(catalog, tenant, payer, partitions))
+                                .toList());
+        Plan.Step<Wallets> execute = new Plan.Execute<>(intent, Plan.Done::new);
+        if (use.payers().stream()
+                .allMatch(payer -> !payer.isStriped() && payer.home() == use.partition())) {
+            return execute;
+        }
+        IdGuard guard = new IdGuard(List.of(use), partitions, first);
+        return Plan.after(
+                guard.begin(),
+                Plan.ifAccepted(
+                        () -> guard.rival(0).map(rival -> compare(rival, first)).orElse(execute)));
+    }
+
+    /** Reads the request that has the id. A claim leads to it, unless it has not been decided. */
+    private Plan.Step<Wallets> compare(IdGuard.Rival rival, int first) {
+        List<IdClaim> claims = new ArrayList<>();
+        Question<Wallets> read =
+                (committed, now) ->
+                        new Finding.Logged<>(
+                                rival.sequence(),
+                                (state, event, moment) -> {
+                                    IdsClaimed.find(event, rival.scope(), id.value())
+                                            .ifPresent(claims::add);
+                                    return answer(state, event, moment);
+                                });
+        return new Plan.Ask<>(
+                Map.of(rival.partition(), read),
+                answer ->
+                        claims.isEmpty()
+                                ? new Plan.Done<>(answer)
+                                : new Plan.Ask<>(
+                                        Map.of(
+                                                claims.get(0).partition() - first,
+                                                outcome(claims.get(0), answer)),
+                                        Plan.Done::new));
+    }
+
+    private Question<Wallets> outcome(IdClaim claim, Answer otherwise) {
+        return new Question<>() {
+            @Override
+            public void need(Wallets committed) {
+                committed.needId(claim.owner(), claim.id());
+            }
+
+            @Override
+            public Finding<Wallets> ask(Wallets committed, Moment now) {
+                long sequence = committed.sequenceOf(claim.owner(), claim.id());
+                return sequence == 0
+                        ? new Finding.Found<>(otherwise)
+                        : new Finding.Logged<>(sequence, GuardedRequest.this::answer);
+            }
+        };
+    }
+
+    @SuppressWarnings("unchecked")
+    private Finding<Wallets> answer(Wallets state, Event<Wallets> event, Moment moment) {
+        IdempotentCommand<Wallets> command = (IdempotentCommand<Wallets>) intent.command();
+        return new Finding.Found<>(
+                command.mismatch(state, event, moment)
+                        .orElseGet(() -> event.answer(state, moment)));
+    }
+}

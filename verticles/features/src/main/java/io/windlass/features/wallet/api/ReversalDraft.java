@@ -1,0 +1,212 @@
+package io.windlass.features.wallet.api;
+
+import io.windlass.features.wallet.history.Transaction;
+import io.windlass.features.wallet.history.TransferSearch;
+import io.windlass.features.wallet.history.WantedPayment;
+import io.windlass.features.wallet.ledger.Amounts;
+import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.NotedTransfer;
+import io.windlass.features.wallet.ledger.Stripe;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.TransferEvent;
+import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.TransferAcross;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Looks up a transfer, a capture or a group, and builds its reversal. Used for one request. */
+final class ReversalDraft {
+    private static final Answer DRAFTED = Answer.done(out -> {});
+
+    private final Request request;
+    private final int tenant;
+    private final CommandId original;
+    private final CommandId id;
+    private final Optional<String> amount;
+    private Optional<Verb.Intent<Wallets>> intent = Optional.empty();
+
+    private ReversalDraft(Request request) {
+        this.request = request;
+        this.tenant = request.tenant();
+        this.original = CommandId.of(request.get(WalletFields.REVERSED));
+        this.id = CommandId.of(request.get(WalletFields.REVERSAL_ID));
+        this.amount = request.find(WalletFields.PART);
+    }
+
+    static Read<Verb.Preparation<Wallets>> read(Request request) {
+        ReversalDraft draft = new ReversalDraft(request);
+        WantedPayment wanted =
+                new WantedPayment(
+                        request,
+                        request.get(WalletFields.FROM),
+                        draft.original,
+                        request.find(WalletFields.PAID),
+                        request.find(WalletFields.CAPTURED));
+        return Read.good(
+                new Verb.Preparation<>(
+                        new TransferSearch(wanted, draft::ofTransfer, Optional.of(draft::ofParts)),
+                        () -> draft.intent.orElseThrow()));
+    }
+
+    private Answer ofTransfer(TransferEvent event, Wallets state, Moment moment) {
+        if (!event.hasMoved()) {
+            return Answer.rejected(WalletRejection.TRANSFER_NOT_SETTLED);
+        }
+        if (request.find(WalletFields.LEG).orElse(0L) != 0) {
+            return invalid(WalletFields.LEG, "a single transfer has only the leg 0");
+        }
+        Transfer transfer = event.transfer(state);
+        Note.Original reversed = new Note.Original(original, transfer.amount(), amount.isEmpty());
+        return single(
+                transfer,
+                state.currency(transfer.currency()),
+                reversed,
+                reversal -> route(state, reversal, moment.partition()));
+    }
+
+    /** Money goes back through the stripes of the partition that has the original. */
+    private Route route(Wallets state, Transfer reversal, int partition) {
+        String from = reversal.from().text();
+        Optional<Stripe> receiver =
+                state.stripes()
+                        .find(reversal.to().name())
+                        .filter(stripe -> stripe.partitionOf(tenant, from) == partition);
+        return state.stripes()
+                .find(reversal.from().name())
+                .or(() -> receiver)
+                .map(stripe -> stripe.routeTo(tenant, partition))
+                .orElseGet(() -> Route.of(tenant, from, reversal.to().text()));
+    }
+
+    /** One partition caps all reversals of a part, so its route must not depend on their ids. */
+    private Route route(Transfer reversal) {
+        Catalog catalog = Catalog.of(request);
+        return catalog.isStriped(reversal.from().name()) && catalog.isStriped(reversal.to().name())
+                ? Route.of(tenant, original.words())
+                : catalog.route(reversal);
+    }
+
+    private Answer ofParts(Transaction found) {
+        if (!found.hasMoved() || found.legs().isEmpty()) {
+            return Answer.rejected(WalletRejection.TRANSFER_NOT_SETTLED);
+        }
+        if (!request.writes(Note.FORMAT)) {
+            return FormatFeature.TOO_NEW;
+        }
+        Optional<Long> leg = request.find(WalletFields.LEG);
+        Optional<String> to = request.find(WalletFields.PAID);
+        List<Transaction.Part> parts =
+                found.legs().stream()
+                        .filter(part -> leg.orElse((long) part.leg()) == part.leg())
+                        .filter(part -> to.map(part.transfer().to().text()::equals).orElse(true))
+                        .toList();
+        if (parts.isEmpty()) {
+            return invalid(
+                    leg.isPresent() ? WalletFields.LEG : WalletFields.PAID,
+                    "no leg that has moved money has this index and receiver");
+        }
+        if (parts.size() == 1) {
+            return single(
+                    parts.get(0).transfer(),
+                    parts.get(0).money(),
+                    reversed(found, parts.get(0)),
+                    this::route);
+        }
+        return amount.isPresent()
+                ? invalid(
+                        WalletFields.LEG,
+                        "an amount goes back from one leg of a group: name it with leg")
+                : group(found, parts);
+    }
+
+    private Note.Original reversed(Transaction found, Transaction.Part part) {
+        return new Note.Original(
+                original, part.transfer().amount(), amount.isEmpty(), Optional.of(found.key(part)));
+    }
+
+    /** A missing amount becomes 0, which the paying partition replaces with the whole remainder. */
+    private Answer single(
+            Transfer transfer,
+            Currency money,
+            Note.Original reversed,
+            Function<Transfer, Route> router) {
+        Read<Long> units =
+                amount.map(text -> Amounts.positive(WalletFields.PART.name(), text, money))
+                        .orElse(Read.good(0L));
+        if (units instanceof Read.Bad<Long> bad) {
+            return bad.why();
+        }
+        Transfer reversal =
+                back(
+                        transfer,
+                        ((Read.Good<Long>) units).value(),
+                        Note.of(request).reversing(Optional.of(reversed)));
+        intent =
+                Optional.of(
+                        GuardedRequest.of(
+                                Catalog.of(request),
+                                reversal,
+                                new Verb.Intent<>(
+                                        router.apply(reversal),
+                                        new NotedTransfer(reversal),
+                                        partition ->
+                                                new TransferAcross(reversal, partition, true))));
+        return DRAFTED;
+    }
+
+    /**
+     * Reverses what is left of each leg, the last leg first, so that each account has what it gives
+     * back. If nothing is left, the whole amounts are asked for, and refused under the id.
+     */
+    private Answer group(Transaction found, List<Transaction.Part> parts) {
+        boolean isAnyLeft = parts.stream().anyMatch(part -> part.restBefore(id) > 0);
+        List<Transfer> legs = new ArrayList<>();
+        for (int i = parts.size() - 1; i >= 0; i--) {
+            Transaction.Part part = parts.get(i);
+            long units = isAnyLeft ? part.restBefore(id) : part.transfer().amount();
+            if (units > 0) {
+                Note note = legs.isEmpty() ? Note.of(request) : Note.NONE;
+                legs.add(
+                        back(
+                                part.transfer(),
+                                units,
+                                note.reversing(Optional.of(reversed(found, part)))));
+            }
+        }
+        intent =
+                Optional.of(
+                        new GroupIntent(
+                                        Catalog.of(request),
+                                        id,
+                                        legs.stream().map(this::route).toList(),
+                                        true)
+                                .ofTransfers(legs));
+        return DRAFTED;
+    }
+
+    private Transfer back(Transfer transfer, long units, Note note) {
+        return new Transfer(
+                id, tenant, transfer.to(), transfer.from(), units, transfer.currency(), note);
+    }
+
+    private static Answer invalid(Field<?> field, String detail) {
+        return new Malformed(FieldType.INVALID_FIELD, field.name(), detail);
+    }
+}

@@ -1,0 +1,243 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.accounts.AccountChange;
+import io.windlass.features.wallet.accounts.AccountEvent;
+import io.windlass.features.wallet.holds.Hold;
+import io.windlass.features.wallet.holds.HoldDocument;
+import io.windlass.features.wallet.holds.HoldEvent;
+import io.windlass.features.wallet.holds.LegsApplied;
+import io.windlass.features.wallet.ledger.AccountProfile;
+import io.windlass.features.wallet.ledger.AccountState;
+import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.EventNames;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.rule.BusinessEvent;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Derives the {@linkplain EventNames business events} from the logged ones. */
+public final class BusinessEvents {
+    private BusinessEvents() {}
+
+    /** The types of the logged events that can stand for a business event. */
+    static Set<Integer> sources(String name) {
+        return switch (name) {
+            case EventNames.TRANSFER_SUCCEEDED ->
+                    Stream.concat(
+                                    Movement.POSTING.stream(),
+                                    EventTypes.numbers("GroupEnded").stream())
+                            .collect(Collectors.toSet());
+            case EventNames.TRANSFER_REJECTED ->
+                    EventTypes.numbers(
+                            "TransferRefused",
+                            "NotedRefused",
+                            "ReserveRefused",
+                            "TransferEnded",
+                            "GroupRefused",
+                            "GroupEnded",
+                            "HoldGroupRefused",
+                            "HoldGroupEnded",
+                            "CaptureRefused",
+                            "CaptureEnded");
+            case EventNames.HOLD_PLACED ->
+                    EventTypes.numbers("HoldPlaced", "HoldAnswered", "HoldGroupMoved", "PartEnded");
+            case EventNames.HOLD_VOIDED ->
+                    EventTypes.numbers("HoldVoided", "HoldGroupMoved", "PartEnded");
+            case EventNames.HOLD_EXPIRED -> EventTypes.numbers("HoldExpired");
+            default ->
+                    EventTypes.numbers(
+                            "AccountOpened", "AccountFrozen", "AccountUnfrozen", "AccountClosed");
+        };
+    }
+
+    /** The business events of a logged one. Over all partitions each comes once. */
+    public static List<BusinessEvent> of(Event<Wallets> event, Moment moment, Wallets state) {
+        return of(event, Movement.completed(event, state), moment, state);
+    }
+
+    /** Those that concern one account. A movement comes where it is posted to that account. */
+    static List<BusinessEvent> of(
+            Event<Wallets> event, String accountId, Moment moment, Wallets state) {
+        List<Movement> own =
+                Movement.posted(event, state).stream()
+                        .filter(one -> one.change(accountId) != 0)
+                        .toList();
+        return of(event, own, moment, state).stream()
+                .filter(one -> one.subjects().contains(accountId))
+                .toList();
+    }
+
+    private static List<BusinessEvent> of(
+            Event<Wallets> event, List<Movement> movements, Moment moment, Wallets state) {
+        List<BusinessEvent> all = new ArrayList<>();
+        if (event instanceof AccountEvent account) {
+            ofAccount(account, moment, state).ifPresent(all::add);
+            return all;
+        }
+        List<HoldDocument> holds = holds(event, moment, state);
+        holds.stream()
+                .filter(hold -> hold.status() == Hold.Status.HELD)
+                .forEach(hold -> all.add(hold(EventNames.HOLD_PLACED, hold)));
+        for (Movement moved : movements) {
+            all.add(
+                    transfer(
+                            EventNames.TRANSFER_SUCCEEDED,
+                            moved.transfer(),
+                            state.currency(moved.transfer().currency()),
+                            moved.leg(),
+                            Optional.empty()));
+        }
+        holds.stream()
+                .filter(hold -> hold.status() != Hold.Status.HELD)
+                .forEach(
+                        hold ->
+                                all.add(
+                                        hold(
+                                                hold.status() == Hold.Status.VOIDED
+                                                        ? EventNames.HOLD_VOIDED
+                                                        : EventNames.HOLD_EXPIRED,
+                                                hold)));
+        if (movements.isEmpty()) {
+            Transaction.of(event, state, moment)
+                    .filter(found -> found.failure().isPresent())
+                    .ifPresent(
+                            refused ->
+                                    all.add(
+                                            transfer(
+                                                    EventNames.TRANSFER_REJECTED,
+                                                    refused.failed().transfer(),
+                                                    refused.failed().money(),
+                                                    refused.failure().get().leg(),
+                                                    refused.failure()
+                                                            .map(no -> no.denial().why()))));
+        }
+        return all;
+    }
+
+    private static BusinessEvent transfer(
+            String name,
+            Transfer transfer,
+            Currency money,
+            int leg,
+            Optional<WalletRejection> why) {
+        return new BusinessEvent(
+                name,
+                transfer.tenant(),
+                List.of(transfer.from().text(), transfer.to().text()),
+                out -> {
+                    out.text("transaction_id", transfer.id().words());
+                    out.text("status", why.isEmpty() ? "SUCCEEDED" : "REJECTED");
+                    out.text("from_account", transfer.from().text());
+                    out.text("to_account", transfer.to().text());
+                    out.text("amount", money.format(transfer.amount()));
+                    out.text("currency", money.code());
+                    out.number("leg", leg);
+                    WalletDocuments.note(out, transfer.note());
+                    why.ifPresent(one -> out.text("code", one.code()));
+                });
+    }
+
+    /** The holds that an event has placed, as they began, and those that it has released. */
+    private static List<HoldDocument> holds(Event<Wallets> event, Moment moment, Wallets state) {
+        if (event instanceof HoldEvent hold) {
+            return hold.document(state, moment) instanceof HoldDocument shown
+                            && (hold.placing().isPresent()
+                                    ? shown.status() == Hold.Status.HELD
+                                    : !(hold instanceof HoldEvent.HoldCaptured))
+                    ? List.of(shown)
+                    : List.of();
+        }
+        List<HoldDocument> holds = new ArrayList<>();
+        for (LegsApplied.HoldChange change :
+                LegsApplied.of(event).map(LegsApplied::holds).orElse(List.of())) {
+            if (change.isNew()) {
+                holds.add(
+                        HoldDocument.of(change.hold().asPlaced(), Hold.Status.HELD, state, moment));
+            }
+            if (change.status() == Hold.Status.VOIDED) {
+                holds.add(HoldDocument.of(change.hold(), change.status(), state, moment));
+            }
+        }
+        return holds;
+    }
+
+    private static BusinessEvent hold(String name, HoldDocument hold) {
+        Hold.Terms terms = hold.hold().terms();
+        return new BusinessEvent(name, terms.tenant(), List.of(terms.from(), terms.to()), hold);
+    }
+
+    /** The other stripes of an account repeat the events of its home stripe. */
+    private static Optional<BusinessEvent> ofAccount(
+            AccountEvent event, Moment moment, Wallets state) {
+        if (event instanceof AccountEvent.AccountOpened opened) {
+            return account(
+                    EventNames.ACCOUNT_OPENED,
+                    opened.handle(),
+                    AccountState.OPEN,
+                    out -> out.object("metadata", opened.opening().metadata().document()),
+                    moment,
+                    state);
+        }
+        String name;
+        if (event instanceof AccountEvent.AccountFrozen) {
+            name = EventNames.ACCOUNT_FROZEN;
+        } else if (event instanceof AccountEvent.AccountUnfrozen) {
+            name = EventNames.ACCOUNT_UNFROZEN;
+        } else if (event instanceof AccountEvent.AccountClosed) {
+            name = EventNames.ACCOUNT_CLOSED;
+        } else {
+            return Optional.empty();
+        }
+        AccountChange change = ((AccountEvent.Changed) event).change();
+        return account(name, change.handle(), change.after().state(), reason(event), moment, state);
+    }
+
+    /** The members that a client has sent with a freeze or with its end. */
+    static Document reason(Event<Wallets> event) {
+        return out -> {
+            if (event instanceof AccountEvent.AccountFrozen frozen) {
+                out.text("direction", frozen.direction().word());
+                out.text("reason", frozen.reason());
+            } else if (event instanceof AccountEvent.AccountUnfrozen unfrozen) {
+                out.text("reason", unfrozen.reason());
+            }
+        };
+    }
+
+    private static Optional<BusinessEvent> account(
+            String name,
+            long handle,
+            AccountState now,
+            Document rest,
+            Moment moment,
+            Wallets state) {
+        AccountProfile profile = state.account(handle).profile();
+        if (state.stripes().isAway(profile.name(), moment)) {
+            return Optional.empty();
+        }
+        String accountId = state.idOf(profile);
+        Currency money = state.currency(profile.currency());
+        return Optional.of(
+                new BusinessEvent(
+                        name,
+                        profile.tenant(),
+                        List.of(accountId),
+                        out -> {
+                            out.text("account_id", accountId);
+                            out.text("currency", money.code());
+                            out.text("kind", profile.kind().word());
+                            out.text("state", now.name());
+                            rest.write(out);
+                        }));
+    }
+}

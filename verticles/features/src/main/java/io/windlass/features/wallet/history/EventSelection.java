@@ -1,0 +1,100 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.ledger.EventNames;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.rule.BusinessEvent;
+import io.windlass.kernel.rule.MessageType;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The events that a client asks for.
+ *
+ * @param logged the type numbers of logged events
+ * @param business the names of business events
+ */
+public record EventSelection(Set<Integer> logged, Set<String> business) {
+    /** Without {@code types} a client gets the logged events, so that no movement comes twice. */
+    public static final EventSelection LOGGED =
+            new EventSelection(
+                    EventTypes.ALL.stream().map(MessageType::number).collect(Collectors.toSet()),
+                    Set.of());
+
+    /** The form of {@code /v1/events}, for the events of all accounts or of one. */
+    public EventPage.Form form(Optional<String> accountId) {
+        Set<Integer> read = sources();
+        return new EventPage.Form(
+                "events",
+                accountId.filter(any -> isOnTrail()),
+                type -> !read.contains(type),
+                (event, state) -> rows(event, accountId, state));
+    }
+
+    /** The types of the logged events that have to be read. */
+    Set<Integer> sources() {
+        Set<Integer> read = new HashSet<>(logged);
+        business.forEach(name -> read.addAll(BusinessEvents.sources(name)));
+        return read;
+    }
+
+    /** Whether all wanted events of an account change it, so that its links lead to them. */
+    boolean isOnTrail() {
+        return business.stream()
+                .allMatch(
+                        name ->
+                                name.equals(EventNames.TRANSFER_SUCCEEDED)
+                                        || name.startsWith("account."));
+    }
+
+    /** The wanted business events of a logged one. */
+    List<BusinessEvent> business(
+            LoggedEvents.Logged<Wallets> event, Optional<String> accountId, Wallets state) {
+        if (business.isEmpty()) {
+            return List.of();
+        }
+        return accountId
+                .map(id -> BusinessEvents.of(event.event(), id, event.moment(), state))
+                .orElseGet(() -> BusinessEvents.of(event.event(), event.moment(), state))
+                .stream()
+                .filter(one -> business.contains(one.name()))
+                .toList();
+    }
+
+    private List<EventRow> rows(
+            LoggedEvents.Logged<Wallets> event, Optional<String> accountId, Wallets state) {
+        List<EventRow> rows = new ArrayList<>();
+        if (logged.contains(event.event().type())
+                && (accountId.isEmpty()
+                        || isOnTrail()
+                        || AccountStep.all(event.event()).stream()
+                                .anyMatch(
+                                        step ->
+                                                state.idOf(step.handle())
+                                                        .equals(accountId.get())))) {
+            EventData.of(event.event(), event.moment(), state)
+                    .ifPresent(
+                            told ->
+                                    rows.add(
+                                            EventRow.of(
+                                                    event.name(),
+                                                    told.tenant(),
+                                                    event.moment(),
+                                                    told.data())));
+        }
+        business(event, accountId, state)
+                .forEach(
+                        one ->
+                                rows.add(
+                                        EventRow.of(
+                                                one.name(),
+                                                Optional.of(one.tenant()),
+                                                event.moment(),
+                                                one.data())));
+        return rows;
+    }
+}

@@ -1,0 +1,104 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.holds.Hold;
+import io.windlass.features.wallet.holds.HoldDocument;
+import io.windlass.features.wallet.holds.Holds;
+import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A page of the open holds, by their {@link Hold.Id#order}, which is the cursor. Used for one
+ * request.
+ */
+public final class HoldList implements Verb.Gathering<Wallets> {
+    /** The holds read per round and partition; those of other tenants count too. */
+    private static final int LOOKED_AT = 1_200;
+
+    private static final int ROUNDS_MAX = 50;
+    private static final long ID_BITS = 0xFFFF_FFFFL;
+
+    private final int tenant;
+    private final Optional<Id128> account;
+    private final int limit;
+    private final long last;
+    private final List<HoldDocument> found = new ArrayList<>();
+    private long next;
+    private int rounds;
+
+    /** The order up to which every partition has told its holds in this round. */
+    private long reached;
+
+    public HoldList(Request request) {
+        this.tenant = request.tenant();
+        this.account = request.find(HistoryFields.ACCOUNT).map(id -> Wallets.name(tenant, id));
+        this.limit = HistoryFields.limit(request);
+        long first = account.map(Hold.Id::first).orElse(0L);
+        this.last = account.isPresent() ? first | ID_BITS : Long.MAX_VALUE;
+        this.next =
+                Math.max(
+                        first,
+                        request.find(HistoryFields.HOLDS_CURSOR)
+                                .map(text -> Long.parseLong(text, 16))
+                                .orElse(0L));
+        this.reached = last;
+    }
+
+    @Override
+    public Question<Wallets> question(int index) {
+        return (state, now) -> {
+            List<Hold> open = Holds.of(state).between(next, last, LOOKED_AT);
+            if (open.size() == LOOKED_AT) {
+                reached = Math.min(reached, open.get(LOOKED_AT - 1).id().order() - 1);
+            }
+            Stream.concat(open.stream(), Holds.of(state).claimed(next, last).stream())
+                    .filter(this::isWanted)
+                    .forEach(
+                            hold -> found.add(HoldDocument.of(hold, Hold.Status.HELD, state, now)));
+            return new Finding.Found<>(PartitionParts.KEPT);
+        };
+    }
+
+    private boolean isWanted(Hold hold) {
+        return hold.terms().tenant() == tenant
+                && account.map(hold.id().account()::equals).orElse(true);
+    }
+
+    private static long order(HoldDocument hold) {
+        return hold.hold().id().order();
+    }
+
+    @Override
+    public Optional<Answer> answer() {
+        found.removeIf(hold -> order(hold) > reached);
+        found.sort(Comparator.comparingLong(HoldList::order));
+        if (found.size() > limit) {
+            // Holds of one order stay on one page, since a cursor cannot lie between them.
+            reached = Math.max(order(found.get(0)), order(found.get(limit)) - 1);
+            found.removeIf(hold -> order(hold) > reached);
+        } else if (reached < last && found.size() < limit && ++rounds < ROUNDS_MAX) {
+            next = reached + 1;
+            reached = last;
+            return Optional.empty();
+        }
+        List<HoldDocument> holds = List.copyOf(found);
+        Optional<String> cursor =
+                reached < last ? Optional.of(Long.toHexString(reached + 1)) : Optional.empty();
+        return Optional.of(
+                Answer.done(
+                        out -> {
+                            out.list("holds", holds);
+                            WalletDocuments.textOrNull(out, "next_cursor", cursor);
+                        }));
+    }
+}

@@ -1,0 +1,66 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
+
+/**
+ * A moment of the past in all partitions: a cut that a client names, or the one of a time.
+ *
+ * @param cut empty if it is a time
+ * @param timeNanos the time; events at it count
+ * @param askedAtNanos when the client asked
+ */
+public record PastCut(Optional<EventCut> cut, long timeNanos, long askedAtNanos) {
+    /** Empty if the request names neither; naming both is an error. */
+    public static Read<Optional<PastCut>> of(
+            Request request, Optional<EventCut> cut, Optional<Long> time) {
+        if (cut.isPresent() && time.isPresent()) {
+            return Read.bad(
+                    FieldType.INVALID_FIELD,
+                    HistoryFields.AT_TIME.name(),
+                    "cut and at_time name two moments: leave one of them out");
+        }
+        return Read.good(
+                cut.isEmpty() && time.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new PastCut(cut, time.orElse(0L), request.timeNanos())));
+    }
+
+    /** Whether it says anything about a partition. */
+    boolean covers(int partition) {
+        return cut.map(named -> named.sequences().containsKey(partition)).orElse(true);
+    }
+
+    /** Returns an error if the partition has no such moment. */
+    Optional<Answer> refusal(Moment now) {
+        if (cut.isEmpty()) {
+            return new PastMoment(0, timeNanos, askedAtNanos).refusal("", now);
+        }
+        long sequence = cut.get().sequence(now.partition());
+        return sequence >= 1 && sequence <= now.sequence()
+                ? Optional.empty()
+                : Optional.of(
+                        new Malformed(
+                                Malformed.UNKNOWN_POSITION,
+                                HistoryFields.CUT.name(),
+                                "cut needs a position of partition "
+                                        + now.partition()
+                                        + " from "
+                                        + now.position(1)
+                                        + " to "
+                                        + now.position()));
+    }
+
+    /** The newest event that counts, at least the first one, which concerns no account. */
+    long sequence(LoggedEvents<Wallets> log) {
+        return cut.map(named -> named.sequence(log.newest().partition()))
+                .orElseGet(() -> Math.max(1, log.until(timeNanos)));
+    }
+}

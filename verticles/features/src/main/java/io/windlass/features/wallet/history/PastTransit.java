@@ -1,0 +1,98 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Direction;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.rule.Moment;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * A partition's accounts with the others at an earlier event: their present balances, less what was
+ * booked since. Each call of {@link #read} does a bounded part of that.
+ */
+final class PastTransit {
+    private static final int BOOKINGS_MAX = 5_000;
+    private static final long EVENTS_MAX = 200_000;
+    private static final Set<Integer> BOOKINGS =
+            EventTypes.numbers(
+                    "TransferEnded",
+                    "CreditDecided",
+                    "HoldCaptured",
+                    "BranchPaid",
+                    "GroupHeard",
+                    "BranchEnded",
+                    "HoldGroupMoved",
+                    "PartEnded");
+
+    private final int tenant;
+    private final Map<Currency, BigInteger> sums = new HashMap<>();
+    private final long lastEvent;
+    private long nextEvent;
+
+    /** Begins with the balances at {@code now}. */
+    PastTransit(int tenant, Wallets state, Moment now) {
+        this.tenant = tenant;
+        state.crossings()
+                .forEachTransit(
+                        row -> {
+                            if (row.tenant() == tenant) {
+                                sums.merge(
+                                        state.currency(row.currency()),
+                                        row.balance(),
+                                        BigInteger::add);
+                            }
+                        });
+        // Without an account with another partition, no event has booked anything there.
+        this.lastEvent = sums.isEmpty() ? 0 : now.sequence();
+    }
+
+    Map<Currency, BigInteger> sums() {
+        return sums;
+    }
+
+    /** Whether the sums are those after the event that {@link #read} was given. */
+    boolean isDone() {
+        return nextEvent > lastEvent;
+    }
+
+    /**
+     * Reads bookings after {@code sequence}; the result takes them back, on the partition's loop.
+     */
+    Consumer<Wallets> read(LoggedEvents<Wallets> log, long sequence) {
+        List<LoggedEvents.Logged<Wallets>> bookings = new ArrayList<>();
+        nextEvent = Math.max(nextEvent, sequence + 1);
+        long end = Math.min(lastEvent, nextEvent + EVENTS_MAX);
+        while (nextEvent <= end && bookings.size() < BOOKINGS_MAX) {
+            nextEvent =
+                    log.readOn(
+                            nextEvent,
+                            BOOKINGS_MAX,
+                            type -> !BOOKINGS.contains(type),
+                            bookings::add);
+        }
+        bookings.removeIf(logged -> logged.moment().sequence() > lastEvent);
+        return state ->
+                bookings.forEach(
+                        logged ->
+                                Movement.posted(logged.event(), state)
+                                        .forEach(moved -> undo(moved, state)));
+    }
+
+    private void undo(Movement moved, Wallets state) {
+        Transfer transfer = moved.transfer();
+        if (transfer.tenant() == tenant && moved.sides() != Direction.BOTH) {
+            sums.merge(
+                    state.currency(transfer.currency()),
+                    BigInteger.valueOf(moved.debits() ? -transfer.amount() : transfer.amount()),
+                    BigInteger::add);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.holds.Hold;
+import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.rule.CommandId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The payment that a client asks for.
+ *
+ * @param to chooses among the transfers that format 2 has made under one id of a striped payer
+ * @param hold the hold, if a capture is meant
+ */
+public record WantedPayment(
+        Request request, String from, CommandId id, Optional<String> to, Optional<String> hold) {
+    /** The fields of a read by id. */
+    public static final List<Field<?>> FIELDS =
+            List.of(
+                    WalletFields.TRANSFER_ID,
+                    WalletFields.FROM_QUERY,
+                    WalletFields.TO_QUERY,
+                    WalletFields.CAPTURED_QUERY);
+
+    static final Answer NOT_FOUND = Answer.rejected(WalletRejection.TRANSFER_NOT_FOUND);
+    static final Answer SEVERAL_RECEIVERS =
+            invalid(WalletFields.TO, "the striped account has paid several accounts under this id");
+    static final Answer SEVERAL_HOLDS =
+            invalid(WalletFields.CAPTURED, "captures of several holds of the account have this id");
+
+    /** Reads a request with {@link #FIELDS}. */
+    static WantedPayment of(Request request) {
+        return new WantedPayment(
+                request,
+                request.get(WalletFields.FROM_QUERY),
+                CommandId.of(request.get(WalletFields.TRANSFER_ID)),
+                request.find(WalletFields.TO_QUERY),
+                request.find(WalletFields.CAPTURED_QUERY));
+    }
+
+    Id128 payer() {
+        return Wallets.name(request.tenant(), from);
+    }
+
+    /** The scope of the id: its hold, or else its payer. */
+    Id128 scope() {
+        return hold.map(one -> Hold.Id.of(request.tenant(), from, CommandId.of(one)).scope())
+                .orElseGet(this::payer);
+    }
+
+    /** Whether the payer is striped without the edge knowing it yet. */
+    boolean isMisrouted(Wallets committed) {
+        return committed.stripes().has(payer()) && !Catalog.of(request).isStriped(payer());
+    }
+
+    boolean mayBeIn(int index, int partitions) {
+        Catalog catalog = Catalog.of(request);
+        int tenant = request.tenant();
+        Predicate<String> isHere =
+                account -> Route.of(tenant, account).partition(partitions).orElseThrow() == index;
+        return isHere.test(from)
+                || (catalog.isStriped(payer())
+                        && hold.isEmpty()
+                        && to.map(
+                                        one ->
+                                                isHere.test(one)
+                                                        || catalog.isStriped(
+                                                                Wallets.name(tenant, one)))
+                                .orElse(true));
+    }
+
+    private static Answer invalid(Field<?> field, String why) {
+        return new Malformed(
+                FieldType.INVALID_FIELD, field.name(), why + ": name one with " + field.name());
+    }
+}

@@ -1,0 +1,40 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.endpoint.Slots;
+import io.windlass.kernel.rule.CommandId;
+import java.util.List;
+
+/**
+ * A request's use of its id, in a group of several partitions.
+ *
+ * @param partition the index of the partition that decides the request
+ * @param payers each once; the outcome is stored under the first one
+ */
+public record IdUse(CommandId id, int partition, List<Payer> payers) {
+    /**
+     * An account that the id counts for.
+     *
+     * @param home the index of the partition of its name
+     */
+    public record Payer(Id128 name, int home, boolean isStriped) {
+        public static Payer of(Catalog catalog, int tenant, String accountId, int partitions) {
+            Id128 name = Wallets.name(tenant, accountId);
+            return new Payer(
+                    name,
+                    Slots.partitionIndex(Slots.of(tenant, accountId), partitions),
+                    catalog.isStriped(name));
+        }
+    }
+
+    Id128 owner() {
+        return payers.get(0).name;
+    }
+
+    /**
+     * The claim of the id in {@code scope}; {@code first} is the number of the lowest partition.
+     */
+    IdClaim claim(Id128 scope, int first) {
+        return new IdClaim(scope, id.value(), owner(), first + partition);
+    }
+}

@@ -1,0 +1,25 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.BatchPlans;
+import java.util.Map;
+import java.util.function.ObjIntConsumer;
+
+/** Claims the ids of a batch together, in place of one claim for each item. */
+public interface WalletBatches extends BatchPlans<Wallets> {
+    @Override
+    default Plan<Wallets> beforeBatch(
+            Map<Integer, Verb.Intent<Wallets>> intents,
+            int first,
+            ObjIntConsumer<Answer> onRefused) {
+        return partitions -> {
+            GuardedBatch batch = new GuardedBatch();
+            intents.forEach(
+                    (item, intent) ->
+                            batch.add(item, intent.command(), intent.route(), partitions));
+            return batch.claim(partitions, first, onRefused);
+        };
+    }
+}

@@ -1,0 +1,107 @@
+package io.windlass.features.wallet.packed;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.GuardedBatch;
+import io.windlass.features.wallet.ledger.IdUse;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.CommandId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ObjIntConsumer;
+
+/**
+ * The packed transfers of a frame whose payers are striped. Their ids count for names, so the
+ * handles are resolved before the ids are claimed. An item that its partition will call malformed
+ * claims nothing.
+ */
+final class StripedItems {
+    private final int tenant;
+    private final List<Item> items = new ArrayList<>();
+
+    /**
+     * A transfer.
+     *
+     * @param index its place in the frame
+     * @param home the index of the partition of the payer's name
+     * @param partition the index of the partition that decides it
+     */
+    record Item(
+            int index,
+            CommandId id,
+            long debit,
+            long credit,
+            int currency,
+            int home,
+            int partition) {}
+
+    StripedItems(int tenant) {
+        this.tenant = tenant;
+    }
+
+    void add(Item item) {
+        items.add(item);
+    }
+
+    /** The steps before the frame is routed; empty if there is no item. */
+    Optional<Plan<Wallets>> plan(int first, ObjIntConsumer<Answer> onRefused) {
+        return items.isEmpty()
+                ? Optional.empty()
+                : Optional.of(partitions -> resolve(partitions, first, onRefused));
+    }
+
+    private Plan.Step<Wallets> resolve(
+            int partitions, int first, ObjIntConsumer<Answer> onRefused) {
+        Id128[] payers = new Id128[items.size()];
+        Map<Integer, Question<Wallets>> questions = new TreeMap<>();
+        items.forEach(
+                item ->
+                        questions.computeIfAbsent(
+                                item.partition,
+                                partition -> (state, now) -> read(partition, state, payers)));
+        return new Plan.Ask<>(
+                questions,
+                answer -> {
+                    GuardedBatch batch = new GuardedBatch();
+                    for (int i = 0; i < payers.length; i++) {
+                        Item item = items.get(i);
+                        if (!(answer instanceof Answer.Accepted)) {
+                            onRefused.accept(answer, item.index);
+                        } else if (payers[i] != null) {
+                            batch.add(
+                                    item.index,
+                                    new IdUse(
+                                            item.id,
+                                            item.partition,
+                                            List.of(new IdUse.Payer(payers[i], item.home, true))));
+                        }
+                    }
+                    return batch.claim(partitions, first, onRefused);
+                });
+    }
+
+    private Finding<Wallets> read(int partition, Wallets state, Id128[] payers) {
+        for (int i = 0; i < payers.length; i++) {
+            Item item = items.get(i);
+            if (item.partition == partition
+                    && item.debit != item.credit
+                    && state.hasCurrency(item.currency)
+                    && isOwn(state, item.credit, state.credited())
+                    && isOwn(state, item.debit, state.debited())) {
+                payers[i] = state.debited().name();
+            }
+        }
+        return new Finding.Found<>(Answer.done(out -> {}));
+    }
+
+    private boolean isOwn(Wallets state, long handle, AccountView view) {
+        return state.view(state.stripes().local(handle), view) && view.tenant() == tenant;
+    }
+}

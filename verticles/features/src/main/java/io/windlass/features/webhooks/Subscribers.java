@@ -1,0 +1,75 @@
+package io.windlass.features.webhooks;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.partition.Service;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Asks which webhooks subscribe to some events, so that a sender with many of them can leave out
+ * the rest. Used for one question.
+ */
+public final class Subscribers {
+    private final List<String> events;
+    private final Map<Integer, Set<String>> wanted = new HashMap<>();
+    private long sinceNanos = Long.MAX_VALUE;
+
+    /** {@code events} are the names of all that the sender has. */
+    public Subscribers(List<String> events) {
+        this.events = events;
+    }
+
+    /** Asks the node's webhooks; the getters have the result once {@code onReply} has a success. */
+    public void ask(Service service, WebhooksFeature feature, Consumer<Reply> onReply) {
+        service.ask(feature, new Verb.Inquiry<>(Route.lowest(0), this::ask), onReply);
+    }
+
+    private Finding<Webhooks> ask(Webhooks committed, Moment now) {
+        List<Long> created = new ArrayList<>();
+        committed.webhooks.forEach(
+                webhook ->
+                        events.stream()
+                                .filter(webhook.wish()::wants)
+                                .forEach(
+                                        event -> {
+                                            wanted.computeIfAbsent(
+                                                            webhook.id().tenant(),
+                                                            any -> new HashSet<>())
+                                                    .add(event);
+                                            created.add(webhook.number());
+                                        }));
+        Finding<Webhooks> done = new Finding.Found<>(Answer.done(out -> {}));
+        return created.isEmpty()
+                ? done
+                : new Finding.Logged<>(
+                        Collections.min(created),
+                        (state, event, moment) -> {
+                            sinceNanos = moment.timeNanos();
+                            return done;
+                        });
+    }
+
+    public boolean isEmpty() {
+        return wanted.isEmpty();
+    }
+
+    public boolean want(int tenant, String event) {
+        return wanted.getOrDefault(tenant, Set.of()).contains(event);
+    }
+
+    /** When the oldest of the subscribing webhooks was created, in nanoseconds since 1970. */
+    public long sinceNanos() {
+        return sinceNanos;
+    }
+}

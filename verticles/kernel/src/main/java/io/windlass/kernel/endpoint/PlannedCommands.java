@@ -1,0 +1,14 @@
+package io.windlass.kernel.endpoint;
+
+import java.util.Optional;
+
+/** Packed commands that may need other partitions before they are routed. */
+public interface PlannedCommands<S> {
+    /**
+     * The steps that have to run before the commands are routed in a group of several partitions.
+     * They may answer commands; if they end without success, all commands get that answer.
+     *
+     * @param first the number of the group's lowest partition
+     */
+    Optional<Plan<S>> before(int partitions, int first);
+}

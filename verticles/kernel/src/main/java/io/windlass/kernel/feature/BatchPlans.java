@@ -1,0 +1,23 @@
+package io.windlass.kernel.feature;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Verb;
+import java.util.Map;
+import java.util.function.ObjIntConsumer;
+
+/** The part of a feature that prepares batches. */
+public interface BatchPlans<S> {
+    /**
+     * The steps that take the place of the {@link Verb.Intent#spread plans} of a batch's items,
+     * before their commands are submitted together. Used in a group of several partitions.
+     *
+     * @param intents the items that have a plan, by their index
+     * @param first the number of the group's lowest partition
+     * @param onRefused gets the answer of each item that must not be submitted
+     */
+    default Plan<S> beforeBatch(
+            Map<Integer, Verb.Intent<S>> intents, int first, ObjIntConsumer<Answer> onRefused) {
+        return partitions -> new Plan.Done<>(Answer.done(out -> {}));
+    }
+}
