@@ -93,6 +93,7 @@
     <stripe.version>33.2.0</stripe.version>
     <gson.version>2.10.1</gson.version>
     <picocli.version>4.7.7</picocli.version>
+    <prowide.version>SRU2025-10.3.14</prowide.version>
     <re2j.version>1.8</re2j.version>
     <slf4j.version>2.0.17</slf4j.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
@@ -330,6 +331,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.prowidesoftware</groupId>
+        <artifactId>pw-swift-core</artifactId>
+        <version>${prowide.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -5,137 +5,306 @@ import io.windlass.base.csv.CsvReader;
 import io.windlass.base.csv.Row;
 import io.windlass.server.imports.BankHeading.Column;
 import io.windlass.server.imports.payments.DecimalMark;
-import io.windlass.server.imports.rows.FileEncoding;
 import io.windlass.server.imports.rows.UnclearFileException;
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.file.Path;
-import java.time.LocalDate;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** Reads a table of one account's movements as banks export it, or one with from and to columns. */
-record BankFile(BankHeading heading, BankOptions options) {
-    private static final int PARTY_CHARS_MAX = 60;
-    private static final Pattern OUT =
-            Pattern.compile("(?i)d|dr|db|dbit|debit|s|soll|af|out|withdrawal");
-    private static final Pattern IN =
-            Pattern.compile("(?i)c|cr|crdt|credit|h|haben|bij|in|deposit");
-    private static final Pattern UNBOOKED =
-            Pattern.compile("(?i)pending|reverted|declined|failed|cancell?ed|vorgemerkt");
-    private static final Pattern TOTAL =
-            Pattern.compile("(?is).*(total|\\bsum|balance|saldo|kontostand).*");
+/**
+ * Reads a table of one account's movements as banks export it, or one with from and to columns.
+ * Where signs or fees can be read in several ways, the file's balances decide; without them it is
+ * refused.
+ */
+final class BankFile {
+    private final BankOptions options;
+    private final BankRows rows;
+    private final BankSigns signs;
+    private final BankHeading heading;
+    private final List<BankSigns.Sided> amounts = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final char decimal;
+    private final DateOrder order;
 
-    /** Reads all bookings; empty if no heading names amounts. */
-    static Optional<List<ImportedTransfer>> read(Path file, Charset charset, BankOptions options)
-            throws IOException {
-        CsvFile csv = FileEncoding.csv(file, charset);
-        var header = csv.header(row -> withAmounts(row).filter(one -> one.has(Column.DATE)));
-        if (header.isPresent()) {
-            try (CsvReader rows = csv.rowsBelow(header.get())) {
-                return Optional.of(new BankFile(header.get().columns(), options).read(rows));
-            }
-        }
-        var undated = csv.header(BankFile::withAmounts);
-        if (undated.isPresent()) {
-            throw new UnclearFileException(
-                    undated.get().row().number(), "the heading has no column date");
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<BankHeading> withAmounts(Row row) {
-        return Optional.of(BankHeading.of(row))
-                .filter(one -> one.hasAmounts() && !one.has(Column.LATITUDE));
-    }
-
-    private List<ImportedTransfer> read(CsvReader reader) throws IOException {
-        List<Row> rows = new ArrayList<>();
+    private BankFile(BankHeading found, BankRows rows, BankOptions options)
+            throws UnclearFileException {
+        this.options = options;
+        this.rows = rows;
+        this.signs = new BankSigns(found, rows.bookings(), options);
+        this.heading = signs.heading();
         TreeMap<Long, String> dates = new TreeMap<>();
         DecimalMark mark = new DecimalMark();
-        for (Optional<Row> next = reader.next(); next.isPresent(); next = reader.next()) {
-            Row row = next.get();
-            if (isBooking(row)) {
-                rows.add(row);
-                dates.put(row.number(), heading.cell(row, Column.DATE));
-                WrittenAmount amount = amount(row);
-                amount.teach(mark, currency(row, amount));
+        for (Row row : rows.bookings()) {
+            dates.put(row.number(), heading.cell(row, Column.DATE));
+            BankSigns.Sided sided = signs.read(row);
+            amounts.add(sided);
+            String currency = currency(row, sided.amount());
+            sided.amount().teach(mark, currency);
+            for (Column column : List.of(Column.FEE, Column.BALANCE)) {
+                written(row, column).ifPresent(amount -> amount.teach(mark, currency));
             }
         }
-        char decimal = mark.found(options.decimal);
-        DateOrder order = options.dates.isPresent() ? options.dates.get() : DateOrder.of(dates);
-        List<ImportedTransfer> bookings = new ArrayList<>();
-        for (Row row : rows) {
-            ImportedTransfer booking =
-                    booking(row, order.read(row.number(), dates.get(row.number())), decimal);
-            bookings.add(booking);
-            fee(row, booking, decimal).ifPresent(bookings::add);
-        }
-        bookings.removeIf(booking -> booking.amount().signum() == 0);
-        if (bookings.size() > 1
-                && bookings.get(0).date().isAfter(bookings.get(bookings.size() - 1).date())) {
-            Collections.reverse(bookings);
-        }
-        return bookings;
+        this.decimal = mark.found(options.decimal);
+        boolean isWise = BankHeading.letters(heading.row().cell(0)).equals("transferwiseid");
+        this.order =
+                options.dates.isPresent()
+                        ? options.dates.get()
+                        : isWise ? DateOrder.DMY : DateOrder.of(dates);
     }
 
-    /** False for notes, totals, a repeated heading, and payments that the bank has not booked. */
-    private boolean isBooking(Row row) throws UnclearFileException {
-        if (!row.isWhole()) {
-            throw new UnclearFileException(row.number(), "the quotes do not match");
+    /** Reads all bookings; empty if no heading names a date and amounts. */
+    static Optional<Book> read(CsvFile csv, BankOptions options) throws IOException {
+        var header =
+                csv.header(
+                        row ->
+                                Optional.of(BankHeading.of(row, options.columns))
+                                        .filter(BankFile::isHeading));
+        if (header.isEmpty()) {
+            return Optional.empty();
         }
-        if (row.cells().size() > heading.row().cells().size()) {
-            throw new UnclearFileException(
-                    row.number(),
-                    "more cells than the heading has; a cell with the separator needs quotes");
-        }
-        String amounts =
-                heading.cell(row, Column.AMOUNT)
-                        + heading.cell(row, Column.DEBIT)
-                        + heading.cell(row, Column.CREDIT);
-        String date = heading.cell(row, Column.DATE);
-        boolean isDated = DateOrder.DMY.parse(date).or(() -> DateOrder.MDY.parse(date)).isPresent();
-        boolean isTotal = TOTAL.matcher(String.join(" ", row.cells())).matches();
-        boolean hasDigits = date.chars().anyMatch(Character::isDigit);
-        boolean isNote = amounts.isEmpty() ? isTotal || !isDated : isTotal && !hasDigits;
-        return !isNote
-                && !row.cells().equals(heading.row().cells())
-                && !UNBOOKED.matcher(heading.cell(row, Column.STATUS)).matches();
-    }
-
-    /** The amount of a row, negative if the money goes out. */
-    private WrittenAmount amount(Row row) throws UnclearFileException {
-        if (!heading.has(Column.AMOUNT)) {
-            boolean isDebit = isFilled(heading.cell(row, Column.DEBIT));
-            if (isDebit && isFilled(heading.cell(row, Column.CREDIT))) {
+        BankHeading heading = header.get().columns();
+        for (Map.Entry<Column, String> named : options.columns.entrySet()) {
+            if (!named.getValue().isEmpty() && !heading.has(named.getKey())) {
                 throw new UnclearFileException(
-                        row.number(), "both debit and credit have an amount");
+                        heading.row().number(),
+                        "the heading has no column \"" + named.getValue() + "\"");
             }
-            isDebit |= heading.cell(row, Column.CREDIT).isEmpty();
-            return signed(row, isDebit ? Column.DEBIT : Column.CREDIT, isDebit);
         }
-        String side = heading.cell(row, heading.has(Column.SIDE) ? Column.SIDE : Column.TYPE);
-        boolean isOut = OUT.matcher(side).matches();
-        if (heading.has(Column.SIDE) && !isOut && !IN.matcher(side).matches()) {
+        // With columns named by number, the row that was found may be the first booking.
+        boolean isBooking = DateOrder.isDate(heading.cell(heading.row(), Column.DATE));
+        if (isBooking) {
+            heading =
+                    new BankHeading(
+                            new Row(
+                                    0,
+                                    Collections.nCopies(heading.row().cells().size() + 8, ""),
+                                    true),
+                            heading.places());
+        }
+        BankRows rows = new BankRows(heading, options);
+        if (isBooking) {
+            rows.add(header.get().row());
+        }
+        try (CsvReader reader = csv.rowsBelow(header.get())) {
+            for (Optional<Row> row = reader.next(); row.isPresent(); row = reader.next()) {
+                rows.add(row.get());
+            }
+        }
+        return Optional.of(new BankFile(heading, rows, options).book());
+    }
+
+    private static boolean isHeading(BankHeading one) {
+        return one.has(Column.DATE)
+                && one.hasAmounts()
+                && !one.has(Column.LATITUDE)
+                && one.row().cells().size() > Math.max(1, one.places().get(Column.DATE));
+    }
+
+    private Book book() throws UnclearFileException {
+        notes.addAll(heading.notes());
+        notes.add(
+                "decimal mark: "
+                        + decimal
+                        + ", dates: "
+                        + order
+                        + ", "
+                        + (signs.namesSides() ? "debits" : "negative amounts")
+                        + (options.flips() ? " come in" : " go out"));
+        notes.addAll(rows.notes());
+        List<BankEntry> entries = choose();
+        List<ImportedTransfer> transfers = new ArrayList<>();
+        Map<Long, Row> byLine =
+                rows.bookings().stream().collect(Collectors.toMap(Row::number, row -> row));
+        for (BankEntry entry : entries) {
+            transfers.addAll(transfers(entry, byLine.get(entry.line())));
+        }
+        return new Book(transfers, notes);
+    }
+
+    private List<ImportedTransfer> transfers(BankEntry entry, Row row) throws UnclearFileException {
+        if (!heading.has(Column.FROM) || !heading.has(Column.TO)) {
+            return entry.transfers(options.account);
+        }
+        String from = heading.cell(row, Column.FROM);
+        String to = heading.cell(row, Column.TO);
+        if (from.isEmpty() || to.isEmpty()) {
+            throw new UnclearFileException(row.number(), "an account is missing");
+        }
+        return entry.transfers(to, from, entry.amount().signum() < 0 ? to : from);
+    }
+
+    /** The one reading that the file allows, oldest first. */
+    private List<BankEntry> choose() throws UnclearFileException {
+        List<BankOptions.Minus> meanings = signs.meanings(amounts);
+        List<BankOptions.ChargedFee> fees = fees();
+        Set<List<BankEntry>> fitting = new LinkedHashSet<>();
+        List<UnclearFileException> misfits = new ArrayList<>();
+        for (BankOptions.Minus minus : meanings) {
+            for (BankOptions.ChargedFee fee : fees) {
+                List<BankEntry> entries = entries(minus, fee);
+                try {
+                    fitting.add(checked(entries));
+                } catch (UnclearFileException misfit) {
+                    misfits.add(misfit);
+                }
+            }
+        }
+        if (fitting.isEmpty()) {
+            throw misfits.get(0);
+        }
+        if (fitting.size() > 1) {
             throw new UnclearFileException(
-                    row.number(), "\"" + side + "\" is neither debit nor credit");
+                    meanings.size() > 1
+                            ? "a minus in a debit or credit may reverse it, or only repeat"
+                                    + " its side; use --minus reverses or --minus ignored"
+                            : "a fee may be charged or returned; name the sign of a"
+                                    + " charged one with --charged-fee positive or --charged-fee"
+                                    + " negative");
         }
-        return signed(row, Column.AMOUNT, isOut);
+        return fitting.iterator().next();
     }
 
-    private WrittenAmount signed(Row row, Column column, boolean isOut)
+    /** A fee on money that comes in is charged, and so tells the sign of all charged fees. */
+    private List<BankOptions.ChargedFee> fees() throws UnclearFileException {
+        Set<Boolean> all = new HashSet<>();
+        Set<Boolean> onIncome = new HashSet<>();
+        for (int i = 0; i < amounts.size(); i++) {
+            Row row = rows.bookings().get(i);
+            if (WrittenAmount.isFilled(heading.cell(row, Column.FEE))) {
+                boolean isNegative = written(row, Column.FEE).orElseThrow().isNegative();
+                all.add(isNegative);
+                if (signs.value(amounts.get(i), BankOptions.Minus.IGNORED, decimal).signum() > 0) {
+                    onIncome.add(isNegative);
+                }
+            }
+        }
+        if (options.chargedFee.isPresent() || heading.has(Column.NET) || !all.contains(true)) {
+            return List.of(options.chargedFee.orElse(BankOptions.ChargedFee.POSITIVE));
+        }
+        return onIncome.size() == 1 && (all.size() == 1 || !onIncome.contains(true))
+                ? List.of(
+                        onIncome.contains(true)
+                                ? BankOptions.ChargedFee.NEGATIVE
+                                : BankOptions.ChargedFee.POSITIVE)
+                : List.of(BankOptions.ChargedFee.POSITIVE, BankOptions.ChargedFee.NEGATIVE);
+    }
+
+    private List<BankEntry> entries(BankOptions.Minus minus, BankOptions.ChargedFee charged)
             throws UnclearFileException {
-        WrittenAmount amount = WrittenAmount.of(row.number(), heading.cell(row, column));
-        return new WrittenAmount(
-                amount.line(), amount.digits(), isOut || amount.isNegative(), amount.commodity());
+        List<BankEntry> entries = new ArrayList<>();
+        for (int i = 0; i < amounts.size(); i++) {
+            Row row = rows.bookings().get(i);
+            BigDecimal amount = signs.value(amounts.get(i), minus, decimal);
+            entries.add(
+                    new BankEntry(
+                            row.number(),
+                            order.read(row.number(), heading.cell(row, Column.DATE)),
+                            heading.cell(row, Column.REFERENCE),
+                            heading.cell(row, Column.DESCRIPTION),
+                            heading.cell(row, Column.PARTY),
+                            amount,
+                            fee(row, amount, charged),
+                            currency(row, amounts.get(i).amount()),
+                            value(row, Column.BALANCE)));
+        }
+        if (entries.size() > 1
+                && entries.get(0).date().isAfter(entries.get(entries.size() - 1).date())) {
+            Collections.reverse(entries);
+        }
+        return entries;
     }
 
-    private static boolean isFilled(String amount) {
-        return amount.chars().anyMatch(one -> Character.digit(one, 10) > 0);
+    private BigDecimal fee(Row row, BigDecimal amount, BankOptions.ChargedFee charged)
+            throws UnclearFileException {
+        BigDecimal fee = value(row, Column.FEE).orElse(BigDecimal.ZERO);
+        Optional<BigDecimal> net =
+                heading.has(Column.FEE) ? value(row, Column.NET) : Optional.empty();
+        if (net.isEmpty() || options.chargedFee.isPresent()) {
+            return switch (charged) {
+                case POSITIVE -> fee;
+                case NEGATIVE -> fee.negate();
+                case INCLUDED -> BigDecimal.ZERO;
+            };
+        }
+        BigDecimal difference = amount.subtract(options.flips() ? net.get().negate() : net.get());
+        if (difference.abs().compareTo(fee.abs()) != 0) {
+            throw new UnclearFileException(
+                    row.number(), "the amount and the fee do not give the net amount " + net.get());
+        }
+        return difference;
+    }
+
+    /** Checks the stated balances. A day's rows may be written newest first, or in no order. */
+    private List<BankEntry> checked(List<BankEntry> entries) throws UnclearFileException {
+        Optional<BigDecimal> opening = stated(BankWords::isOpening);
+        Optional<BigDecimal> closing = stated(BankWords::isClosing);
+        if (opening.isPresent() && closing.isPresent()) {
+            RunningBalance.check(opening.get(), entries, closing.get());
+        }
+        List<BankEntry> reversed = new ArrayList<>(entries);
+        Collections.reverse(reversed);
+        // The balance of a card may count the debt; that is safe only if the direction is known.
+        for (int sign : signs.namesSides() || options.flip != null ? List.of(1, -1) : List.of(1)) {
+            if (RunningBalance.misfit(entries, sign).isEmpty()) {
+                return entries;
+            }
+            if (isOneDay(entries) && RunningBalance.misfit(reversed, sign).isEmpty()) {
+                return reversed;
+            }
+            if (RunningBalance.fitsInAnyOrder(entries, sign)) {
+                return entries;
+            }
+        }
+        BankEntry misfit = RunningBalance.misfit(entries, 1).orElseThrow();
+        throw new UnclearFileException(
+                misfit.line(),
+                "the balance "
+                        + misfit.balance().orElseThrow()
+                        + " does not follow from the rows before it"
+                        + (RunningBalance.misfit(entries, -1).isEmpty()
+                                ? "; use --flip if positive amounts go out"
+                                : "; a row is missing or misread. --column balance= leaves"
+                                        + " out this check"));
+    }
+
+    private static boolean isOneDay(List<BankEntry> entries) {
+        return entries.get(0).date().equals(entries.get(entries.size() - 1).date());
+    }
+
+    /** The balance in the only row of a kind; empty if there is none, or several. */
+    private Optional<BigDecimal> stated(Predicate<String> isKind) throws UnclearFileException {
+        List<Row> found =
+                rows.balances().stream().filter(row -> rows.texts(row).anyMatch(isKind)).toList();
+        if (found.size() != 1) {
+            return Optional.empty();
+        }
+        Row row = found.get(0);
+        Optional<BigDecimal> balance = value(row, Column.BALANCE);
+        if (balance.isEmpty() && !signs.namesSides()) {
+            balance = value(row, Column.AMOUNT);
+        }
+        return balance.map(one -> options.flips() ? one.negate() : one);
+    }
+
+    private Optional<WrittenAmount> written(Row row, Column column) throws UnclearFileException {
+        String cell = heading.cell(row, column);
+        return cell.chars().anyMatch(Character::isDigit)
+                ? Optional.of(WrittenAmount.of(row.number(), cell))
+                : Optional.empty();
+    }
+
+    private Optional<BigDecimal> value(Row row, Column column) throws UnclearFileException {
+        Optional<WrittenAmount> amount = written(row, column);
+        return amount.isPresent() ? Optional.of(amount.get().value(decimal)) : Optional.empty();
     }
 
     private String currency(Row row, WrittenAmount amount) throws UnclearFileException {
@@ -144,50 +313,5 @@ record BankFile(BankHeading heading, BankOptions options) {
                         .filter(code -> !code.isEmpty())
                         .or(heading::currency)
                         .or(() -> options.currency));
-    }
-
-    private ImportedTransfer booking(Row row, LocalDate date, char decimal)
-            throws UnclearFileException {
-        WrittenAmount amount = amount(row);
-        boolean isOut = amount.isNegative();
-        String own = options.account;
-        // The prefix ensures that a payer's name never matches an existing customer.
-        String party = BookImport.shortened(heading.cell(row, Column.PARTY), PARTY_CHARS_MAX);
-        String other = (isOut ? "expenses:" : "income:") + (party.isEmpty() ? "unknown" : party);
-        if (heading.has(Column.FROM) && heading.has(Column.TO)) {
-            own = heading.cell(row, Column.TO);
-            other = heading.cell(row, Column.FROM);
-        }
-        if (own.isEmpty() || other.isEmpty()) {
-            throw new UnclearFileException(row.number(), "an account is missing");
-        }
-        return new ImportedTransfer(
-                row.number(),
-                date,
-                heading.cell(row, Column.REFERENCE),
-                heading.cell(row, Column.DESCRIPTION),
-                isOut ? own : other,
-                isOut ? other : own,
-                amount.value(decimal).abs(),
-                currency(row, amount));
-    }
-
-    private Optional<ImportedTransfer> fee(Row row, ImportedTransfer of, char decimal)
-            throws UnclearFileException {
-        if (!isFilled(heading.cell(row, Column.FEE))) {
-            return Optional.empty();
-        }
-        String payer =
-                heading.has(Column.FROM) && heading.has(Column.TO) ? of.from() : options.account;
-        return Optional.of(
-                new ImportedTransfer(
-                        of.line(),
-                        of.date(),
-                        of.reference(),
-                        of.description(),
-                        payer,
-                        "expenses:fees",
-                        signed(row, Column.FEE, true).value(decimal).abs(),
-                        of.currency()));
     }
 }

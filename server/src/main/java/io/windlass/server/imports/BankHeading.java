@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The heading of a bank's table.
@@ -20,33 +21,65 @@ record BankHeading(Row row, Map<Column, Integer> places) {
     private static final Pattern UNIT =
             Pattern.compile("(?i)\\s*[(\\[]([A-Z]{3}|\\p{Sc})[)\\]]$| (?:in )?(EUR|USD|GBP|CHF)$");
 
-    /** The columns with the names that banks give them, the preferred name first. */
+    /**
+     * The columns with the names that banks give them, the preferred name first.
+     *
+     * <p>The id of a transfer is a hash of its texts, so a file that could be imported once must be
+     * read from the same columns for ever. The names behind {@code |} therefore count only if those
+     * before it find no date or no amount.
+     */
     enum Column {
         DATE(
                 "bookingdate postingdate postdate posteddate buchungstag buchungsdatum "
                         + "buchung date datum fecha transactiondate dateopération completeddate "
-                        + "starteddate valuedate wertstellung datetime timestamp time"),
-        AMOUNT("amount transactionamount betrag umsatz bedrag montant importe value"),
-        DEBIT("debit debitamount withdrawal withdrawals paidout moneyout soll débit"),
-        CREDIT("credit creditamount deposit deposits paidin moneyin haben crédit"),
+                        + "starteddate valuedate wertstellung datetime timestamp time | created "
+                        + "createdutc createddate transdate txndate dateposted data dato "
+                        + "transactiedatum boekdatum bokföringsdag dateoperation datedopération "
+                        + "fechaoperación belegdatum valuta valutadatum"),
+        AMOUNT(
+                "amount transactionamount betrag umsatz bedrag montant importe value | gross "
+                        + "brutto brut bruto importo valor belopp beløb beløp kwota summa"),
+        DEBIT(
+                "debit debitamount withdrawal withdrawals paidout moneyout soll débit belastung "
+                        + "| debits outflow lastschrift ausgang debet cargo uscite"
+                        + " withdrawalamount"),
+        CREDIT(
+                "credit creditamount deposit deposits paidin moneyin haben crédit gutschrift "
+                        + "| credits inflow eingang abono entrate depositamount"),
         SIDE(
                 "debitcredit creditdebit creditdebitindicator drcr crdr dc cd sollhaben"
                         + " sh afbij direction"),
-        TYPE("type transactiontype"),
-        FEE("fee"),
-        STATUS("state status"),
+        TYPE("type transactiontype typ"),
+        FEE("fee | gebühr frais"),
+        /** The amount less the fee. */
+        NET("net netto"),
+        BALANCE(
+                "runningbalance balance runningbal saldo saldonachbuchung solde guthaben "
+                        + "kontostand saldonamutatie"),
+        STATUS("status state"),
+        /** PayPal's word on whether a row has changed the balance. */
+        IMPACT("balanceimpact auswirkungaufguthaben"),
         CURRENCY("currency ccy currencycode währung waehrung devise moneda"),
         PARTY(
                 "counterparty counterpartyname payee partnername merchant name "
                         + "beguenstigterzahlungspflichtiger auftraggeberempfänger empfänger "
-                        + "naamomschrijving"),
+                        + "naamomschrijving | nom customername"),
         DESCRIPTION(
                 "description transactiondescription memo verwendungszweck purpose "
                         + "narrative details paymentreference mededelingen omschrijving libellé "
-                        + "concepto buchungstext"),
-        REFERENCE("transactionid id reference ref endtoendid"),
+                        + "concepto buchungstext | itemtitle subject beschreibung"
+                        + " descrizione text"),
+        REFERENCE(
+                "transactionid id reference ref endtoendid | balancetransactionid "
+                        + "transaktionscode"),
         FROM("from fromaccount"),
         TO("to toaccount"),
+        /** Stripe's list of payments has refunds without their dates. */
+        REFUNDED("amountrefunded"),
+        /** That list's fee is in this currency. */
+        CONVERTED("convertedcurrency"),
+        /** Marks the statement of a card, on which charges are often positive. */
+        CARD("cardmember cardno cardnumber cardholder"),
         /** Marks a table of businesses. */
         LATITUDE("latitude lat");
 
@@ -55,18 +88,69 @@ record BankHeading(Row row, Map<Column, Integer> places) {
         Column(String names) {
             this.names = names;
         }
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
-    static BankHeading of(Row row) {
+    /**
+     * The columns of a row; {@code named} are those of the options, by name or by number from 1.
+     */
+    static BankHeading of(Row row, Map<Column, String> named) {
+        BankHeading usual = of(row, named, false);
+        return usual.has(Column.DATE) && usual.hasAmounts() ? usual : of(row, named, true);
+    }
+
+    private static BankHeading of(Row row, Map<Column, String> named, boolean takesAll) {
         List<String> cells = row.cells().stream().map(BankHeading::letters).toList();
         Map<Column, Integer> places = new EnumMap<>(Column.class);
         for (Column column : Column.values()) {
-            Arrays.stream(column.names.split(" ", -1))
-                    .filter(cells::contains)
-                    .findFirst()
-                    .ifPresent(name -> places.put(column, cells.indexOf(name)));
+            String given = named.get(column);
+            if (given == null) {
+                Arrays.stream(column.names.split(" ", -1))
+                        .takeWhile(name -> takesAll || !name.equals("|"))
+                        .filter(cells::contains)
+                        .findFirst()
+                        .ifPresent(name -> places.put(column, cells.indexOf(name)));
+            } else if (given.matches("[1-9][0-9]{0,2}")) {
+                places.put(column, Integer.parseInt(given) - 1);
+            } else if (!given.isEmpty() && cells.contains(letters(given))) {
+                places.put(
+                        column,
+                        row.cells().contains(given)
+                                ? row.cells().indexOf(given)
+                                : cells.indexOf(letters(given)));
+            }
         }
         return new BankHeading(row, places);
+    }
+
+    /** Returns a copy that reads the column at {@code place} as {@code column}. */
+    BankHeading with(Column column, int place) {
+        Map<Column, Integer> more = new EnumMap<>(places);
+        more.values().removeIf(other -> other == place);
+        more.put(column, place);
+        return new BankHeading(row, more);
+    }
+
+    /** One sentence for each column. */
+    List<String> notes() {
+        return IntStream.range(0, row.cells().size())
+                .filter(place -> row.number() > 0 || places.containsValue(place))
+                .mapToObj(
+                        place ->
+                                "column "
+                                        + (place + 1)
+                                        + " \""
+                                        + row.cell(place)
+                                        + "\": "
+                                        + places.entrySet().stream()
+                                                .filter(one -> one.getValue() == place)
+                                                .map(one -> one.getKey().word())
+                                                .findFirst()
+                                                .orElse("not read"))
+                .toList();
     }
 
     boolean has(Column column) {
@@ -90,7 +174,7 @@ record BankHeading(Row row, Map<Column, Integer> places) {
                 : Optional.empty();
     }
 
-    private static String letters(String name) {
+    static String letters(String name) {
         String usual = Normalizer.normalize(name, Normalizer.Form.NFKC);
         return UNIT.matcher(usual)
                 .replaceFirst("")

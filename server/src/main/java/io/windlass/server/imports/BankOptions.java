@@ -1,5 +1,9 @@
 package io.windlass.server.imports;
 
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -28,4 +32,55 @@ final class BankOptions {
             paramLabel = "DMY|MDY|YMD",
             description = "if the dates do not tell what 01/02/2026 means")
     Optional<DateOrder> dates = Optional.empty();
+
+    @Option(
+            names = "--column",
+            paramLabel = "ROLE=NAME",
+            description =
+                    "the column for a role, by its name or number; ROLE= reads none."
+                            + " Roles: date, amount, debit, credit, side, fee, net, balance,"
+                            + " status,"
+                            + " currency, party, description, reference, from, to")
+    Map<BankHeading.Column, String> columns = new EnumMap<>(BankHeading.Column.class);
+
+    @Option(
+            names = "--flip",
+            negatable = true,
+            description = "positive amounts are money going out, as on many card statements")
+    Boolean flip;
+
+    @Option(
+            names = "--minus",
+            paramLabel = "REVERSES|IGNORED",
+            description = "the meaning of a minus in a debit or a credit")
+    Optional<Minus> minus = Optional.empty();
+
+    @Option(
+            names = "--charged-fee",
+            paramLabel = "POSITIVE|NEGATIVE|INCLUDED",
+            description = "the sign of a fee that is charged, or that the amount includes it")
+    Optional<ChargedFee> chargedFee = Optional.empty();
+
+    @Option(names = "--book", paramLabel = "STATUS", description = "book the rows with this status")
+    List<String> booked = new ArrayList<>();
+
+    @Option(names = "--skip", paramLabel = "STATUS", description = "skip the rows with this status")
+    List<String> skipped = new ArrayList<>();
+
+    /** The meanings of a minus in an amount whose side is named. */
+    enum Minus {
+        REVERSES,
+        IGNORED
+    }
+
+    /** The ways to write a fee. */
+    enum ChargedFee {
+        POSITIVE,
+        NEGATIVE,
+        INCLUDED
+    }
+
+    boolean flips() {
+        return Boolean.TRUE.equals(flip);
+    }
 }

@@ -8,11 +8,14 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -22,6 +25,13 @@ import java.util.UUID;
  */
 final class BookImport {
     private static final int BATCH = 1_000;
+
+    /** The ids that one row may use up: an earlier import has left each of them refused. */
+    private static final int IDS_MAX = 100;
+
+    /** The attempts at a transfer without an outcome; each waits up to ten seconds at the node. */
+    private static final int ATTEMPTS_MAX = 6;
+
     private static final int TROUBLES_MAX = 20;
     private static final int DESCRIPTION_CHARS_MAX = 200;
 
@@ -30,7 +40,9 @@ final class BookImport {
     /** The currency of each account that is known to exist. */
     private final Map<String, String> currencies = new HashMap<>();
 
+    private final Set<String> customers = new HashSet<>();
     private final Map<String, Integer> occurrences = new HashMap<>();
+    private boolean hasValueDates;
     private long booked;
     private long known;
     private long refused;
@@ -50,17 +62,46 @@ final class BookImport {
             account(booking.from(), booking.currency());
             account(booking.to(), booking.currency());
         }
-        for (int from = 0; from < sorted.size(); from += BATCH) {
-            send(sorted.subList(from, Math.min(from + BATCH, sorted.size())), err);
+        hasValueDates =
+                node.get("/v1/info").map(info -> info.getInteger("format", 0)).orElse(0) >= 3;
+        List<Sending> batch = new ArrayList<>();
+        Set<String> credited = new HashSet<>();
+        for (ImportedTransfer booking : sorted) {
+            // A batch does not promise that an item can spend what an earlier one brings.
+            String from = account(booking.from(), booking.currency());
+            if (batch.size() == BATCH || (credited.contains(from) && customers.contains(from))) {
+                send(batch, err);
+                batch.clear();
+                credited.clear();
+            }
+            credited.add(account(booking.to(), booking.currency()));
+            batch.add(
+                    new Sending(
+                            booking, occurrences.merge(booking.content(), 1, Integer::sum), 0, 1));
         }
+        send(batch, err);
         out.println(
-                booked
-                        + " transfers booked, "
+                transfers(booked)
+                        + " booked, "
                         + known
-                        + " were there already, "
+                        + (known == 1 ? " was" : " were")
+                        + " there already, "
                         + refused
                         + " refused");
         return refused == 0;
+    }
+
+    /**
+     * A booking on its way.
+     *
+     * @param occurrence its number among the equal ones, from 1
+     * @param refusals the ids of it that earlier imports have left refused
+     */
+    private record Sending(ImportedTransfer booking, int occurrence, int refusals, int attempt) {}
+
+    /** A count with its noun. */
+    static String transfers(long count) {
+        return count + (count == 1 ? " transfer" : " transfers");
     }
 
     /** A text on one line, cut to {@code chars}. */
@@ -95,17 +136,17 @@ final class BookImport {
     /** Refuses the node's own journal: its transfers have other ids and would be booked twice. */
     private void refuseOwnJournal(List<ImportedTransfer> bookings) throws IOException {
         for (JsonObject entry : list("/v1/audit/journal?limit=1", "entries")) {
-            String text = entry.getString("text");
+            String text =
+                    entry.getString("text").lines().findFirst().orElse("").split(";", 2)[0].strip();
             if (bookings.stream()
                     .anyMatch(
                             one ->
-                                    text.startsWith(
+                                    text.equals(
                                             one.date()
                                                     + " ("
                                                     + one.reference()
                                                     + ") "
-                                                    + one.description()
-                                                    + "\n"))) {
+                                                    + one.description()))) {
                 throw new IOException(
                         "this journal comes from the node itself, which has all its entries");
             }
@@ -134,42 +175,77 @@ final class BookImport {
             Optional<JsonObject> found = node.get(path);
             JsonObject account = found.isPresent() ? found.get() : node.send("PUT", path, opening);
             currencies.put(name, account.getString("currency"));
+            if (account.getString("kind").equals("customer")) {
+                customers.add(name);
+            }
         }
         return currencies.get(name).equals(currency)
                 ? name
                 : account(name + ":" + currency, currency);
     }
 
-    private void send(List<ImportedTransfer> bookings, PrintStream err) throws IOException {
-        JsonArray transfers = new JsonArray();
-        for (ImportedTransfer booking : bookings) {
-            transfers.add(transfer(booking));
-        }
-        JsonArray results =
-                node.send("POST", "/v1/transfers/batch", JsonObject.of("transfers", transfers))
-                        .getJsonArray("results");
-        for (int i = 0; i < bookings.size(); i++) {
-            JsonObject result = results.getJsonObject(i);
-            if (!"SUCCEEDED".equals(result.getString("status"))) {
-                if (++refused <= TROUBLES_MAX) {
-                    String code = result.getString("code", "no outcome yet; import the file again");
-                    err.println(
-                            "line "
-                                    + bookings.get(i).line()
-                                    + ": "
-                                    + result.getString("detail", code));
-                }
-            } else if (result.getBoolean("replayed", false)) {
-                known++;
-            } else {
-                booked++;
+    private void send(List<Sending> batch, PrintStream err) throws IOException {
+        List<Sending> open = batch;
+        while (!open.isEmpty()) {
+            JsonArray transfers = new JsonArray();
+            for (Sending sending : open) {
+                transfers.add(transfer(sending));
             }
+            JsonArray results =
+                    node.send(
+                                    "POST",
+                                    hasValueDates
+                                            ? "/v1/transfers/dated-batch"
+                                            : "/v1/transfers/batch",
+                                    JsonObject.of("transfers", transfers))
+                            .getJsonArray("results");
+            List<Sending> again = new ArrayList<>();
+            for (int i = 0; i < open.size(); i++) {
+                settle(open.get(i), results.getJsonObject(i), err).ifPresent(again::add);
+            }
+            open = again;
         }
     }
 
-    private JsonObject transfer(ImportedTransfer booking) throws IOException {
+    /** Counts a result; returns what has to be sent again. */
+    private Optional<Sending> settle(Sending sent, JsonObject result, PrintStream err)
+            throws IOException {
+        String status = result.getString("status");
+        boolean isOld = result.getBoolean("replayed", false) && sent.attempt == 1;
+        if (status.equals("PENDING") || result.getInteger("http_status") >= 500) {
+            if (sent.attempt == ATTEMPTS_MAX) {
+                throw new IOException(
+                        "line "
+                                + sent.booking.line()
+                                + " has no outcome ("
+                                + result.getString("code", "pending")
+                                + "); import the file again");
+            }
+            return Optional.of(
+                    new Sending(sent.booking, sent.occurrence, sent.refusals, sent.attempt + 1));
+        }
+        if (status.equals("SUCCEEDED")) {
+            known += isOld ? 1 : 0;
+            booked += isOld ? 0 : 1;
+        } else if (isOld && sent.refusals < IDS_MAX) {
+            return Optional.of(new Sending(sent.booking, sent.occurrence, sent.refusals + 1, 1));
+        } else if (++refused <= TROUBLES_MAX) {
+            err.println(
+                    "line "
+                            + sent.booking.line()
+                            + ": "
+                            + result.getString("detail", result.getString("code")));
+        }
+        return Optional.empty();
+    }
+
+    private JsonObject transfer(Sending sending) throws IOException {
+        ImportedTransfer booking = sending.booking;
         String name =
-                booking.content() + "\0" + occurrences.merge(booking.content(), 1, Integer::sum);
+                booking.content()
+                        + "\0"
+                        + sending.occurrence
+                        + (sending.refusals == 0 ? "" : "\0" + sending.refusals);
         JsonObject metadata = JsonObject.of("date", booking.date().toString());
         if (!booking.reference().isEmpty()) {
             metadata.put("reference", shortened(booking.reference(), DESCRIPTION_CHARS_MAX));
@@ -185,6 +261,9 @@ final class BookImport {
                         .put("amount", booking.amount().stripTrailingZeros().toPlainString())
                         .put("currency", booking.currency())
                         .put("metadata", metadata);
+        if (hasValueDates) {
+            transfer.put("value_date", booking.date().toString());
+        }
         String description = shortened(booking.description(), DESCRIPTION_CHARS_MAX);
         return description.isEmpty() ? transfer : transfer.put("description", description);
     }

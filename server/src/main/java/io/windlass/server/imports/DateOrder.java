@@ -49,6 +49,10 @@ enum DateOrder {
         return DMY;
     }
 
+    static boolean isDate(String text) {
+        return DMY.parse(text).or(() -> MDY.parse(text)).isPresent();
+    }
+
     LocalDate read(long line, String text) throws UnclearFileException {
         return parse(text)
                 .orElseThrow(

@@ -2,7 +2,6 @@ package io.windlass.server.imports;
 
 import io.vertx.core.Vertx;
 import io.windlass.server.imports.places.BusinessImport;
-import io.windlass.server.imports.rows.FileEncoding;
 import io.windlass.server.nodeapi.NodeApi;
 import io.windlass.server.process.CommandNames;
 import java.io.IOException;
@@ -11,7 +10,6 @@ import java.net.URI;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -28,7 +26,8 @@ import picocli.CommandLine.Parameters;
         name = "scripts/import",
         description = {
             "Imports a file into a node; a second import of it changes nothing.",
-            "Money: a journal of hledger or ledger, or CSV as banks export it.",
+            "Money: a journal of hledger or ledger, camt.053, OFX, MT940, or CSV as banks,",
+            "PayPal, Stripe and Wise export it.",
             "Businesses: CSV with a heading, GeoJSON, or a JSON object in each line."
         },
         mixinStandardHelpOptions = true)
@@ -55,8 +54,13 @@ public final class Import implements Callable<Integer> {
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "of the file's text, if it is neither UTF-8 nor UTF-16")
+            description = "of the file's text, if it is not UTF-8, UTF-16 or Windows-1252")
     private Optional<Charset> encoding = Optional.empty();
+
+    @Option(
+            names = "--dry-run",
+            description = "show how a file of money is understood, and book nothing")
+    private boolean isDry;
 
     @Mixin private BankOptions bank;
 
@@ -84,23 +88,21 @@ public final class Import implements Callable<Integer> {
         if (!Files.isRegularFile(file)) {
             throw new IOException("there is no file " + file);
         }
+        Optional<Book> book = BookFile.read(file, encoding, bank);
+        if (isDry) {
+            book.orElseThrow(
+                            () ->
+                                    new IOException(
+                                            "the file has businesses, and --dry-run is for money"))
+                    .print(System.out);
+            return 0;
+        }
         URI address = URI.create(target.contains("://") ? target : "http://" + target);
         NodeApi node = new NodeApi(Vertx.vertx(), address, key);
-        Charset charset = encoding.isPresent() ? encoding.get() : FileEncoding.of(file);
-        Optional<List<ImportedTransfer>> bookings = bookings(file, charset, bank);
         boolean isWhole =
-                bookings.isPresent()
-                        ? new BookImport(node).run(bookings.get(), System.out, System.err)
-                        : new BusinessImport().run(file, Optional.of(charset), node);
+                book.isPresent()
+                        ? new BookImport(node).run(book.get().transfers(), System.out, System.err)
+                        : new BusinessImport().run(file, encoding, node);
         return isWhole ? 0 : 1;
-    }
-
-    /** The bookings of a journal or a bank's table; empty for any other file. */
-    static Optional<List<ImportedTransfer>> bookings(
-            Path file, Charset charset, BankOptions options) throws IOException {
-        if (Journal.isOne(file, charset)) {
-            return Optional.of(Journal.read(file, charset, options));
-        }
-        return BankFile.read(file, charset, options);
     }
 }

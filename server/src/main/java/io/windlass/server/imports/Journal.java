@@ -5,12 +5,17 @@ import io.windlass.server.imports.rows.FileEncoding;
 import io.windlass.server.imports.rows.UnclearFileException;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,12 +30,15 @@ final class Journal {
             Pattern.compile(
                     "([0-9]{4}[-/.][0-9]{1,2}[-/.][0-9]{1,2})(?:=\\S+)?"
                             + "(?:\\s+[*!]?\\s*(?:\\(([^)]*)\\))?(.*))?");
-    private static final Pattern IGNORED =
-            Pattern.compile("[#*%~].*|(account|commodity|payee|tag|P)\\s.*");
+    private static final Pattern IGNORED = Pattern.compile("[#*%~].*|(account|payee|tag|P)\\s.*");
+    private static final String OTHERS = "*";
     private static final Pattern NAME = Pattern.compile("(?i).*[.](journal|ledger|hledger)");
 
     private final List<JournalTransaction> entries = new ArrayList<>();
-    private final DecimalMark mark = new DecimalMark();
+
+    /** The decimal marks that {@code commodity} directives declare, by commodity. */
+    private final Map<String, Character> formats = new HashMap<>();
+
     private Optional<Character> decimal;
     private Optional<JournalTransaction> open = Optional.empty();
     private boolean isInComment;
@@ -57,8 +65,7 @@ final class Journal {
         return NAME.matcher(file.toString()).matches();
     }
 
-    static List<ImportedTransfer> read(Path file, Charset charset, BankOptions options)
-            throws IOException {
+    static Book read(Path file, Charset charset, BankOptions options) throws IOException {
         Journal journal = new Journal(options.decimal);
         try (BufferedReader lines = FileEncoding.reader(file, charset)) {
             long number = 0;
@@ -66,12 +73,78 @@ final class Journal {
                 journal.take(++number, content(line));
             }
         }
-        char decimal = journal.mark.found(journal.decimal);
+        ToIntFunction<String> marks = journal.marks();
         List<ImportedTransfer> bookings = new ArrayList<>();
         for (JournalTransaction entry : journal.entries) {
-            bookings.addAll(entry.bookings(decimal, options.currency));
+            bookings.addAll(entry.bookings(marks, options.currency));
         }
-        return bookings;
+        Map<String, Map<String, BigDecimal>> balances = new HashMap<>();
+        int checked = 0;
+        for (JournalTransaction entry :
+                journal.entries.stream()
+                        .sorted(Comparator.comparing(JournalTransaction::date))
+                        .toList()) {
+            checked += entry.check(balances, marks, options.currency);
+        }
+        return new Book(
+                bookings,
+                List.of(
+                        "format: journal, with "
+                                + journal.entries.size()
+                                + " entries; balance assertions checked: "
+                                + checked));
+    }
+
+    /** The decimal mark of each commodity: its declared one, or that of all others together. */
+    private ToIntFunction<String> marks() throws UnclearFileException {
+        Map<String, DecimalMark> learnt = new HashMap<>();
+        entries.stream()
+                .flatMap(JournalTransaction::amounts)
+                .forEach(
+                        amount -> {
+                            String group =
+                                    formats.containsKey(amount.commodity()) && decimal.isEmpty()
+                                            ? amount.commodity()
+                                            : OTHERS;
+                            // In a journal 1.250 is a fraction, unless something shows that the
+                            // mark is a comma.
+                            if (!amount.digits().matches("[0-9]+[.][0-9]{3}")) {
+                                amount.teach(
+                                        learnt.computeIfAbsent(group, any -> new DecimalMark()),
+                                        "");
+                            }
+                        });
+        Map<String, Character> marks = new HashMap<>(decimal.isEmpty() ? formats : Map.of());
+        for (Map.Entry<String, DecimalMark> group : learnt.entrySet()) {
+            marks.put(
+                    group.getKey(),
+                    group.getValue()
+                            .found(
+                                    Optional.ofNullable(marks.get(group.getKey()))
+                                            .or(() -> decimal)));
+        }
+        return commodity ->
+                marks.getOrDefault(commodity, marks.getOrDefault(OTHERS, decimal.orElse('.')));
+    }
+
+    /**
+     * Takes the sample amount of a {@code commodity} or {@code format} directive, if it has a
+     * decimal mark.
+     */
+    private void declare(long number, String sample) throws UnclearFileException {
+        if (sample.replaceAll("\"[^\"]*\"", "").chars().noneMatch(Character::isDigit)) {
+            return;
+        }
+        Matcher bare = Pattern.compile("(?<=[0-9])[.,](?![0-9])").matcher(sample);
+        WrittenAmount amount =
+                WrittenAmount.of(number, bare.replaceFirst(found -> found.group() + "00"));
+        String marks = amount.digits().replaceAll("[^.,]", "");
+        if (!marks.isEmpty()) {
+            char last = marks.charAt(marks.length() - 1);
+            formats.put(
+                    amount.commodity(),
+                    marks.indexOf(last) == marks.length() - 1 ? last : last == '.' ? ',' : '.');
+        }
     }
 
     private static String content(String line) {
@@ -83,12 +156,14 @@ final class Journal {
             isInComment = !line.equals("end comment");
         } else if (!line.isEmpty() && !Character.isWhitespace(line.charAt(0))) {
             begin(number, line);
+        } else if (isInDirective && line.strip().startsWith("format ")) {
+            declare(number, line.strip().substring("format ".length()));
         } else if (!line.isEmpty() && !isInDirective) {
             open.orElseThrow(
                             () ->
                                     new UnclearFileException(
                                             number, "a posting has no date above it"))
-                    .add(number, line.strip(), mark);
+                    .add(number, line.strip());
         }
     }
 
@@ -106,6 +181,8 @@ final class Journal {
             entries.add(open.get());
         } else if (line.matches("decimal-mark\\s+[.,]")) {
             decimal = Optional.of(line.charAt(line.length() - 1));
+        } else if (line.matches("commodity\\s.*")) {
+            declare(number, line.substring("commodity".length()).strip());
         } else if (!IGNORED.matcher(line).matches()) {
             throw new UnclearFileException(number, "\"" + line + "\" is not supported" + ADVICE);
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,13 +40,21 @@ record WrittenAmount(long line, String digits, boolean isNegative, String commod
             throw new UnclearFileException(line, "\"" + text + "\" is no amount");
         }
         String after = parts.group(6).toUpperCase(Locale.ROOT);
-        boolean isSide = after.equals("DR") || after.equals("CR");
+        boolean isSide = Set.of("DR", "CR", "S", "H").contains(after);
         String signs = parts.group(1) + parts.group(3) + parts.group(5);
         return new WrittenAmount(
                 line,
                 parts.group(4).replaceFirst("^(?=[.,])", "0"),
-                signs.contains("-") || signs.contains("(") || after.equals("DR"),
+                signs.contains("-")
+                        || signs.contains("(")
+                        || after.equals("DR")
+                        || after.equals("S"),
                 (parts.group(2) + (isSide ? "" : after)).replace("\"", ""));
+    }
+
+    /** Whether a cell has an amount other than zero. */
+    static boolean isFilled(String cell) {
+        return cell.chars().anyMatch(one -> Character.digit(one, 10) > 0);
     }
 
     /** Passes the digits to {@code mark}, which infers the file's decimal mark. */

@@ -2,9 +2,9 @@
  * {@code scripts/import}: detects the kind of a file, and books journals and bank exports.
  *
  * <pre>
- *   Journal, JournalTransaction \
- *                           ImportedTransfer ... -> BookImport -> NodeApi
- *   BankFile, BankHeading  /
+ *   BookFile -> Journal, JournalTransaction                  \
+ *           BankFile, BankHeading, BankRows, BankSigns    > Book -> BookImport -> NodeApi
+ *           WiseHistory, CamtFile, OfxFile, Mt940File    /
  * </pre>
  *
  * <p>The whole file is read and checked before the first transfer, because money cannot be taken

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.server.imports.rows.UnclearFileException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,8 +87,9 @@ class BookFilesTest {
 
     private List<String> read(String text) throws IOException {
         Path file = Files.writeString(directory.resolve("file"), text);
-        return Import.bookings(file, StandardCharsets.UTF_8, new BankOptions())
+        return BookFile.read(file, Optional.empty(), new BankOptions())
                 .orElseThrow()
+                .transfers()
                 .stream()
                 .map(booking -> booking.content().replaceAll("\0+", " "))
                 .toList();

@@ -34,6 +34,7 @@ final class Libraries {
                         "edge.kafkawire",
                         "metrics.ingest"),
                 library("Aircompressor", List.of("io.airlift"), "metrics.remote"),
+                library("Prowide", List.of("com.prowidesoftware"), "server.imports"),
                 library("RE2/J", List.of("com.google.re2j"), "metrics.promql"),
                 library("Redis", List.of("io.vertx.redis"), "edge.external.redis"));
     }

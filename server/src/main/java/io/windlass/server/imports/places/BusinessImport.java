@@ -1,5 +1,6 @@
 package io.windlass.server.imports.places;
 
+import io.windlass.base.csv.CsvFile;
 import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -7,15 +8,46 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Adds the businesses of a file to a node. */
 public final class BusinessImport {
     private static final int BATCH = 1_000;
+    private static final Pattern COORDINATES =
+            Pattern.compile("(?i)\"(lat[a-z]*|y|breite[a-z]*|geometry|coordinates|features)\"");
     private static final int TROUBLES_MAX = 20;
 
     private final List<Item> waiting = new ArrayList<>();
     private long taken;
     private long refused;
+
+    /** Whether JSON text names coordinates. */
+    public static boolean hasPlaces(String json) {
+        return COORDINATES.matcher(json).find();
+    }
+
+    /** Whether a table has a coordinate, or at least a name and an address. */
+    public static boolean isTable(CsvFile csv) throws IOException {
+        return csv.header(
+                        row -> {
+                            List<BusinessField> fields =
+                                    row.cells().stream()
+                                            .flatMap(name -> BusinessField.named(name).stream())
+                                            .toList();
+                            return Optional.of(row)
+                                    .filter(
+                                            any ->
+                                                    fields.contains(BusinessField.LATITUDE)
+                                                            || fields.contains(
+                                                                    BusinessField.LONGITUDE)
+                                                            || fields.containsAll(
+                                                                    List.of(
+                                                                            BusinessField.NAME,
+                                                                            BusinessField
+                                                                                    .ADDRESS)));
+                        })
+                .isPresent();
+    }
 
     /** Imports a file and prints the counts; true if no business was refused. */
     public boolean run(Path file, Optional<Charset> encoding, NodeApi node) throws IOException {

@@ -12,9 +12,13 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /** Finds the encoding of a text file: UTF-8 or UTF-16, with or without a byte order mark. */
 public final class FileEncoding {
+
+    private static final Pattern NOT_WESTERN =
+            Pattern.compile("[\\x81\\x8d\\x8f\\x90\\x9d]|[\\x80-\\xff]{4}|\\xc3[\\x80-\\xbf]");
 
     private FileEncoding() {}
 
@@ -29,6 +33,23 @@ public final class FileEncoding {
             check(file);
         }
         return charset;
+    }
+
+    /**
+     * Like {@link #of}, but takes a file for Windows-1252 if it reads like Western text: other
+     * scripts have long runs of bytes above 127, and a damaged UTF-8 file has its pairs of them.
+     */
+    public static Charset orWindows1252(Path file) throws IOException {
+        try {
+            return of(file);
+        } catch (UnclearFileException notUtf8) {
+            if (NOT_WESTERN.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).find()) {
+                throw new UnclearFileException(
+                        "the text is neither UTF-8 nor Windows-1252. Save the file as"
+                                + " UTF-8, or name its encoding, such as --encoding windows-1251");
+            }
+            return Charset.forName("windows-1252");
+        }
     }
 
     /** In UTF-8 a line break is never part of another character, so each line is checked alone. */

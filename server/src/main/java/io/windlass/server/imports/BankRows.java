@@ -1,0 +1,127 @@
+package io.windlass.server.imports;
+
+import io.windlass.base.csv.Row;
+import io.windlass.server.imports.BankHeading.Column;
+import io.windlass.server.imports.rows.UnclearFileException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The rows of a bank's table, sorted into bookings, stated balances and the rest. */
+final class BankRows {
+    private static final Pattern TOTAL =
+            Pattern.compile("(?is).*(total|\\bsum|balance|saldo|kontostand).*");
+
+    private final BankHeading heading;
+    private final BankOptions options;
+    private final List<Row> bookings = new ArrayList<>();
+    private final List<Row> balances = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+
+    BankRows(BankHeading heading, BankOptions options) {
+        this.heading = heading;
+        this.options = options;
+    }
+
+    List<Row> bookings() {
+        return bookings;
+    }
+
+    /** The rows that state an opening, closing or daily balance. */
+    List<Row> balances() {
+        return balances;
+    }
+
+    /** One sentence for each row that has an amount and is not booked. */
+    List<String> notes() {
+        return notes;
+    }
+
+    /** Leaves out notes, totals, a repeated heading, and payments that the bank has not booked. */
+    void add(Row row) throws UnclearFileException {
+        if (!row.isWhole()) {
+            throw new UnclearFileException(row.number(), "the quotes do not match");
+        }
+        if (row.cells().size() > heading.row().cells().size()) {
+            throw new UnclearFileException(
+                    row.number(),
+                    "more cells than the heading has; a cell with the separator needs quotes");
+        }
+        String amounts =
+                heading.cell(row, Column.AMOUNT)
+                        + heading.cell(row, Column.DEBIT)
+                        + heading.cell(row, Column.CREDIT);
+        String date = heading.cell(row, Column.DATE);
+        boolean isTotal = TOTAL.matcher(String.join(" ", row.cells())).matches();
+        boolean isNote =
+                amounts.isEmpty()
+                        ? isTotal || !DateOrder.isDate(date)
+                        : isTotal && date.chars().noneMatch(Character::isDigit);
+        if (row.cells().equals(heading.row().cells())) {
+            return;
+        }
+        if (texts(row).anyMatch(BankWords::isBalance)) {
+            balances.add(row);
+            notes.add("line " + row.number() + " states a balance and is not booked");
+        } else if (!isNote && isBooked(row)) {
+            refuseSummary(row);
+            bookings.add(row);
+        } else if (!amounts.isEmpty()) {
+            notes.add(
+                    "line "
+                            + row.number()
+                            + " is not booked: "
+                            + (isNote ? "a total" : heading.cell(row, Column.STATUS)));
+        }
+    }
+
+    /** The cells that may say what a row is. */
+    Stream<String> texts(Row row) {
+        return IntStream.range(0, row.cells().size())
+                .filter(
+                        place ->
+                                !heading.places().containsValue(place)
+                                        ? !heading.has(Column.DESCRIPTION)
+                                        : Stream.of(
+                                                        Column.DESCRIPTION,
+                                                        Column.PARTY,
+                                                        Column.TYPE,
+                                                        Column.DATE)
+                                                .anyMatch(
+                                                        column ->
+                                                                heading.places()
+                                                                                .getOrDefault(
+                                                                                        column, -1)
+                                                                        == place))
+                .mapToObj(row::cell);
+    }
+
+    private boolean isBooked(Row row) throws UnclearFileException {
+        String impact = heading.cell(row, Column.IMPACT);
+        String status = heading.cell(row, Column.STATUS);
+        if (impact.equalsIgnoreCase("memo")) {
+            return false;
+        }
+        // In a column named State, two capitals are part of an address.
+        boolean isAddress =
+                status.matches("[A-Z]{2}")
+                        && heading.cell(heading.row(), Column.STATUS).equalsIgnoreCase("state");
+        return isAddress
+                || (BankWords.isSide(impact) && heading.has(Column.BALANCE))
+                || BankWords.isBooked(row.number(), status, options);
+    }
+
+    private void refuseSummary(Row row) throws UnclearFileException {
+        String converted = heading.cell(row, Column.CONVERTED);
+        if (WrittenAmount.isFilled(heading.cell(row, Column.REFUNDED))
+                || (!converted.isEmpty()
+                        && !converted.equalsIgnoreCase(heading.cell(row, Column.CURRENCY)))) {
+            throw new UnclearFileException(
+                    row.number(),
+                    "a list of payments does not tell when a payment was refunded or"
+                            + " converted; export the balance transactions");
+        }
+    }
+}

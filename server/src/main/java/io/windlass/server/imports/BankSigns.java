@@ -1,0 +1,197 @@
+package io.windlass.server.imports;
+
+import io.windlass.base.csv.Row;
+import io.windlass.server.imports.BankHeading.Column;
+import io.windlass.server.imports.rows.UnclearFileException;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the direction of the money in each row of a bank's table: from the sign of its amount, from
+ * columns for debit and credit, or from a column that names the side.
+ */
+final class BankSigns {
+    private final BankHeading heading;
+    private final BankOptions options;
+    private final List<Row> rows;
+    private final boolean hasTwoColumns;
+
+    /**
+     * An amount as it is written, and its side: -1 for a debit, 1 for a credit, 0 if none is named.
+     */
+    record Sided(WrittenAmount amount, int side) {}
+
+    BankSigns(BankHeading found, List<Row> rows, BankOptions options) throws UnclearFileException {
+        this.options = options;
+        this.rows = rows;
+        boolean isSigned = false;
+        for (Row row : rows) {
+            String amount = found.cell(row, Column.AMOUNT);
+            isSigned |= !amount.isEmpty() && WrittenAmount.of(row.number(), amount).isNegative();
+        }
+        this.hasTwoColumns =
+                found.has(Column.DEBIT)
+                        && found.has(Column.CREDIT)
+                        && !isSigned
+                        && !options.columns.containsKey(Column.AMOUNT);
+        this.heading =
+                hasTwoColumns || found.has(Column.SIDE) || options.columns.containsKey(Column.SIDE)
+                        ? found
+                        : withSide(found, isSigned);
+    }
+
+    /** The heading, with a column that names the sides under any name. */
+    BankHeading heading() {
+        return heading;
+    }
+
+    /** Single letters may mean anything, so both sides have to occur among them. */
+    private BankHeading withSide(BankHeading found, boolean isSigned) throws UnclearFileException {
+        List<Integer> places =
+                IntStream.range(0, found.row().cells().size())
+                        .filter(
+                                place ->
+                                        place == found.places().getOrDefault(Column.TYPE, -1)
+                                                || (!isSigned
+                                                        && !found.places().containsValue(place)))
+                        .filter(
+                                place ->
+                                        rows.stream()
+                                                .allMatch(row -> BankWords.isSide(row.cell(place))))
+                        .filter(
+                                place ->
+                                        found.places().containsValue(place)
+                                                || rows.stream()
+                                                        .allMatch(
+                                                                row -> row.cell(place).length() > 2)
+                                                || sides(place).stream().distinct().count() == 2)
+                        .boxed()
+                        .toList();
+        if (places.stream().map(this::sides).distinct().count() > 1) {
+            throw new UnclearFileException(
+                    found.row().number(),
+                    "several columns name a side, and differ; choose one with --column side=NAME");
+        }
+        if (!places.isEmpty()) {
+            return found.with(Column.SIDE, places.get(0));
+        }
+        refuseUnsigned(found, isSigned);
+        return found;
+    }
+
+    private List<Boolean> sides(int place) {
+        return rows.stream().map(row -> BankWords.isOut(row.cell(place))).toList();
+    }
+
+    /** Refuses positive amounts that something in the file calls spending. */
+    private void refuseUnsigned(BankHeading found, boolean isSigned) throws UnclearFileException {
+        if (options.flip != null
+                || found.has(Column.NET)
+                || (found.has(Column.FROM) && found.has(Column.TO))) {
+            return;
+        }
+        long positive = 0;
+        for (Row row : rows) {
+            if (WrittenAmount.of(row.number(), found.cell(row, Column.AMOUNT)).isNegative()) {
+                continue;
+            }
+            positive++;
+            String type = found.cell(row, Column.TYPE);
+            boolean isSpending =
+                    BankWords.isOut(type)
+                            || (!isSigned
+                                    && !found.has(Column.BALANCE)
+                                    && IntStream.range(0, row.cells().size())
+                                            .filter(
+                                                    place ->
+                                                            !found.places().containsValue(place)
+                                                                    || row.cell(place).equals(type))
+                                            .anyMatch(
+                                                    place ->
+                                                            BankWords.isSpending(row.cell(place))));
+            if (isSpending) {
+                throw new UnclearFileException(
+                        row.number(),
+                        "the amount is positive, but the row looks like spending; use"
+                                + " --column side=NAME, --flip if positive amounts go out, or"
+                                + " --no-flip");
+            }
+        }
+        if (found.has(Column.CARD) && 2 * positive > rows.size()) {
+            throw new UnclearFileException(
+                    found.row().number(),
+                    "most amounts of this card are positive; use --flip if they are"
+                            + " charges, else --no-flip");
+        }
+    }
+
+    boolean namesSides() {
+        return hasTwoColumns || heading.has(Column.SIDE);
+    }
+
+    Sided read(Row row) throws UnclearFileException {
+        if (hasTwoColumns) {
+            boolean isDebit = WrittenAmount.isFilled(heading.cell(row, Column.DEBIT));
+            boolean isCredit = WrittenAmount.isFilled(heading.cell(row, Column.CREDIT));
+            if (isDebit && isCredit) {
+                throw new UnclearFileException(
+                        row.number(), "both debit and credit have an amount");
+            }
+            isDebit |= heading.cell(row, Column.CREDIT).isEmpty();
+            return new Sided(
+                    WrittenAmount.of(
+                            row.number(),
+                            heading.cell(row, isDebit ? Column.DEBIT : Column.CREDIT)),
+                    isDebit ? -1 : 1);
+        }
+        WrittenAmount amount = WrittenAmount.of(row.number(), heading.cell(row, Column.AMOUNT));
+        String side = heading.cell(row, Column.SIDE);
+        if (heading.has(Column.SIDE) && !BankWords.isSide(side)) {
+            throw new UnclearFileException(
+                    row.number(), "\"" + side + "\" is neither debit nor credit");
+        }
+        return new Sided(amount, !heading.has(Column.SIDE) ? 0 : BankWords.isOut(side) ? -1 : 1);
+    }
+
+    /** The meanings that a minus may have in this file. Many banks give every debit one. */
+    List<BankOptions.Minus> meanings(List<Sided> all) {
+        if (options.minus.isPresent()) {
+            return List.of(options.minus.get());
+        }
+        long debits =
+                all.stream()
+                        .filter(one -> one.side < 0 && WrittenAmount.isFilled(one.amount.digits()))
+                        .count();
+        long negativeDebits = negative(all, -1);
+        long negativeCredits = negative(all, 1);
+        if (negativeCredits == 0 && (negativeDebits == 0 || negativeDebits == debits)) {
+            return List.of(BankOptions.Minus.IGNORED);
+        }
+        boolean isRare =
+                2 * negativeDebits < Math.max(1, debits)
+                        && (negativeCredits == 0 || 2 * negativeCredits < all.size() - debits);
+        return isRare ? List.of(BankOptions.Minus.REVERSES) : List.of(BankOptions.Minus.values());
+    }
+
+    private static long negative(List<Sided> all, int side) {
+        return all.stream()
+                .filter(
+                        one ->
+                                one.side == side
+                                        && one.amount.isNegative()
+                                        && WrittenAmount.isFilled(one.amount.digits()))
+                .count();
+    }
+
+    /** The amount of a row, negative if the money goes out. */
+    BigDecimal value(Sided row, BankOptions.Minus minus, char decimal) throws UnclearFileException {
+        BigDecimal written = row.amount.value(decimal);
+        BigDecimal value =
+                row.side == 0
+                        ? written
+                        : (minus == BankOptions.Minus.IGNORED ? written.abs() : written)
+                                .multiply(BigDecimal.valueOf(row.side));
+        return options.flips() ? value.negate() : value;
+    }
+}

@@ -1,0 +1,79 @@
+package io.windlass.server.imports;
+
+import io.windlass.server.imports.rows.UnclearFileException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Collects the statements of a camt.053, OFX or MT940 file, and checks each against its balances.
+ */
+final class BankStatements {
+    private final BankOptions options;
+    private final List<ImportedTransfer> transfers = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final Set<String> accounts = new TreeSet<>();
+
+    /** {@code format} is the name of the file's format. */
+    BankStatements(String format, BankOptions options) throws UnclearFileException {
+        if (!options.columns.isEmpty()) {
+            throw new UnclearFileException("--column is for CSV, and this file is " + format);
+        }
+        this.options = options;
+        notes.add("format: " + format);
+    }
+
+    /** Adds a statement of the bank's account {@code account}. */
+    void add(
+            String account,
+            Optional<BigDecimal> opening,
+            List<BankEntry> entries,
+            Optional<BigDecimal> closing)
+            throws UnclearFileException {
+        accounts.add(account);
+        if (accounts.size() > 1) {
+            throw new UnclearFileException(
+                    "the file has statements of several accounts, "
+                            + accounts
+                            + "; export each on its own");
+        }
+        if (opening.isPresent() && closing.isPresent()) {
+            RunningBalance.check(opening.get(), entries, closing.get());
+            notes.add(
+                    "checked: from "
+                            + opening.get()
+                            + " to "
+                            + closing.get()
+                            + "; the opening balance is not booked");
+        }
+        for (BankEntry entry : entries) {
+            transfers.addAll(
+                    (options.flips()
+                                    ? new BankEntry(
+                                            entry.line(),
+                                            entry.date(),
+                                            entry.reference(),
+                                            entry.description(),
+                                            entry.party(),
+                                            entry.amount().negate(),
+                                            entry.currency())
+                                    : entry)
+                            .transfers(options.account));
+        }
+    }
+
+    Book book() {
+        return new Book(transfers, notes);
+    }
+
+    /** Reads an amount that has a point or a comma as its decimal mark, and no grouping. */
+    static BigDecimal amount(String text) throws UnclearFileException {
+        if (!text.matches("[-+]?(?=.*[0-9])[0-9]{0,19}([.,][0-9]{0,9})?")) {
+            throw new UnclearFileException("\"" + text + "\" is no amount");
+        }
+        return new BigDecimal(text.replace(',', '.'));
+    }
+}

@@ -1,0 +1,72 @@
+package io.windlass.server.imports;
+
+import io.windlass.server.imports.rows.UnclearFileException;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Checks the entries of a bank's file against the balances that it states. */
+final class RunningBalance {
+    private RunningBalance() {}
+
+    /** Checks that the entries lead from one balance to the other. */
+    static void check(BigDecimal opening, List<BankEntry> entries, BigDecimal closing)
+            throws UnclearFileException {
+        BigDecimal sum = entries.stream().map(BankEntry::change).reduce(opening, BigDecimal::add);
+        if (sum.compareTo(closing) != 0) {
+            throw new UnclearFileException(
+                    "the entries lead from the opening balance "
+                            + opening
+                            + " to "
+                            + sum
+                            + ", but the closing balance is "
+                            + closing);
+        }
+    }
+
+    /**
+     * The first entry whose balance does not follow from those before it; empty if all fit.
+     *
+     * @param entries oldest first
+     * @param sign -1 if the balances count a debt as positive, else 1
+     */
+    static Optional<BankEntry> misfit(List<BankEntry> entries, int sign) {
+        Map<String, BigDecimal> balances = new HashMap<>();
+        for (BankEntry entry : entries) {
+            BigDecimal expected =
+                    balances.computeIfPresent(
+                            entry.currency(), (any, before) -> before.add(entry.change()));
+            Optional<BigDecimal> stated =
+                    entry.balance().map(balance -> sign < 0 ? balance.negate() : balance);
+            if (stated.isPresent() && expected != null && expected.compareTo(stated.get()) != 0) {
+                return Optional.of(entry);
+            }
+            stated.ifPresent(balance -> balances.put(entry.currency(), balance));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Whether the balances fit if the rows of each day may be in any order, as some banks sort
+     * them. Each row must then begin at the balance of another one, except the first of all.
+     */
+    static boolean fitsInAnyOrder(List<BankEntry> entries, int sign) {
+        Map<String, Integer> open = new HashMap<>();
+        for (BankEntry entry : entries) {
+            if (entry.balance().isEmpty()) {
+                return false;
+            }
+            BigDecimal after = sign < 0 ? entry.balance().get().negate() : entry.balance().get();
+            open.merge(entry.currency() + after.stripTrailingZeros(), 1, Integer::sum);
+            open.merge(
+                    entry.currency() + after.subtract(entry.change()).stripTrailingZeros(),
+                    -1,
+                    Integer::sum);
+        }
+        long currencies = entries.stream().map(BankEntry::currency).distinct().count();
+        return entries.size() > 2 * currencies
+                && open.values().stream().mapToInt(Math::abs).sum() <= 2 * currencies;
+    }
+}

@@ -1,0 +1,165 @@
+package io.windlass.server.imports;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.server.imports.rows.UnclearFileException;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/**
+ * Exports of banks and payment providers, judged by the change of the account that they lead to.
+ */
+class BankFormatsTest {
+    private static final String CAMT =
+            """
+                <?xml version="1.0" encoding="UTF-8"?>
+                <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.02"><BkToCstmrStmt>
+                <Stmt><Acct><Id><IBAN>DE02120300000000202051</IBAN></Id></Acct>
+                <Bal><Tp><CdOrPrtry><Cd>OPBD</Cd></CdOrPrtry></Tp>
+                  <Amt Ccy="EUR">10.00</Amt><CdtDbtInd>CRDT</CdtDbtInd></Bal>
+                <Bal><Tp><CdOrPrtry><Cd>CLBD</Cd></CdOrPrtry></Tp>
+                  <Amt Ccy="EUR">6.50</Amt><CdtDbtInd>CRDT</CdtDbtInd></Bal>
+                <Ntry><Amt Ccy="EUR">3.50</Amt><CdtDbtInd>DBIT</CdtDbtInd><Sts>BOOK</Sts>
+                  <BookgDt><Dt>2026-01-05</Dt></BookgDt>
+                  <NtryDtls><TxDtls><RltdPties><Cdtr><Nm>Baker</Nm></Cdtr></RltdPties>
+                  </TxDtls></NtryDtls></Ntry>
+                <Ntry><Amt Ccy="EUR">9.00</Amt><CdtDbtInd>DBIT</CdtDbtInd><Sts>PDNG</Sts></Ntry>
+                </Stmt></BkToCstmrStmt></Document>
+                """;
+    private static final String MT940 =
+            """
+                :20:STARTUMS
+                :25:12030000/202051
+                :28C:1/1
+                :60F:C260104EUR10,00
+                :61:2601050105D3,50NMSCNONREF
+                :86:Bread
+                :61:2601060106RD1,00NMSCNONREF
+                :86:Bread back
+                :62F:C260106EUR7,50
+                -
+                """;
+
+    @TempDir private Path directory;
+
+    @Test
+    void camtHasItsBookedEntriesAndMustAddUp() throws IOException {
+        assertEquals("-3.5", change(CAMT));
+        refused(CAMT.replace("6.50", "6.60"), "balance");
+    }
+
+    @Test
+    void mt940TurnsReversalsAndMustAddUp() throws IOException {
+        assertEquals("-2.5", change(MT940));
+        refused(MT940.replace("EUR7,50", "EUR5,50"), "balance");
+    }
+
+    @Test
+    void ofxNeedsNoEndTags() throws IOException {
+        assertEquals(
+                "-3.5",
+                change(
+                        """
+                OFXHEADER:100
+                DATA:OFXSGML
+
+                <OFX><BANKMSGSRSV1><STMTTRNRS><STMTRS><CURDEF>USD
+                <BANKACCTFROM><ACCTID>1</BANKACCTFROM><BANKTRANLIST>
+                <STMTTRN><TRNTYPE>DEBIT<DTPOSTED>20260105120000[-5:EST]<TRNAMT>-3.50
+                <FITID>7<NAME>Baker</STMTTRN>
+                </BANKTRANLIST></STMTRS></STMTTRNRS></BANKMSGSRSV1></OFX>
+                """));
+    }
+
+    @Test
+    void theFeesOfProvidersLeaveTheirNetAmounts() throws IOException {
+        assertEquals(
+                "-0.3",
+                change(
+                        """
+                Date,Name,Type,Status,Currency,Gross,Fee,Net,Transaction ID,Balance
+                01/13/2026,Ann,Website Payment,Completed,USD,10.00,-0.59,9.41,A1,9.41
+                01/14/2026,Ann,Payment Refund,Completed,USD,-10.00,0.29,-9.71,A2,-0.30
+                """));
+        assertEquals(
+                "0.41",
+                change(
+                        """
+                id,Type,Source,Amount,Fee,Net,Currency,Created (UTC),Description
+                txn_1,charge,ch_1,10.00,0.59,9.41,usd,2026-01-13 09:00,Order
+                txn_2,payout,po_1,-9.00,0.00,-9.00,usd,2026-01-14 09:00,Payout
+                """));
+        assertEquals(
+                "6.5",
+                change(
+                        """
+                TransferWise ID,Date,Amount,Currency,Description,Running Balance,Total fees
+                CARD-2,14-01-2026,-3.50,EUR,Bread,6.50,0.10
+                TRANSFER-1,13-01-2026,10.00,EUR,Top up,10.00,0.00
+                """));
+    }
+
+    @Test
+    void aColumnMayNameTheSide() throws IOException {
+        assertEquals("3", change("date,amount,dc\n2026-01-02,€5,C\n2026-01-03,€2,D"));
+        assertEquals("-2", change("date,amount,type\n2026-01-02,€2,Debit"));
+    }
+
+    @Test
+    void positiveSpendingIsRefusedUntilAnOptionDecides() throws IOException {
+        String card = "date,amount,type\n2026-01-02,€5,Purchase";
+
+        refused(card, "--flip");
+        assertEquals("-5", change(card, "--flip"));
+    }
+
+    @Test
+    void aRunningBalanceFindsAMissingRow() throws IOException {
+        String file = "date,amount,balance\n2026-01-02,€5,€105\n2026-01-03,€-2,€103\n";
+
+        assertEquals("3", change(file));
+        refused(file + "2026-01-04,€-2,€99", "missing or misread");
+    }
+
+    @Test
+    void anUnknownStatusIsRefusedUntilAnOptionDecides() throws IOException {
+        String file = "date,amount,status\n2026-01-02,€5,Completed\n2026-01-03,€-2,Held";
+
+        refused(file, "--skip");
+        assertEquals("5", change(file, "--skip", "held"));
+    }
+
+    @Test
+    void columnsCanBeNamedByNumber() throws IOException {
+        assertEquals("-2", change("2026-01-02,x,€-2", "--column=date=1", "--column=amount=3"));
+    }
+
+    private void refused(String text, String cure) {
+        String message = assertThrows(UnclearFileException.class, () -> change(text)).getMessage();
+        assertTrue(message.contains(cure), message);
+    }
+
+    /** The file is written in Windows-1252, as many banks do. */
+    private String change(String text, String... arguments) throws IOException {
+        BankOptions options = new BankOptions();
+        new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(arguments);
+        Path file =
+                Files.writeString(directory.resolve("file"), text, Charset.forName("windows-1252"));
+        BigDecimal sum = BigDecimal.ZERO;
+        for (ImportedTransfer one :
+                BookFile.read(file, Optional.empty(), options).orElseThrow().transfers()) {
+            sum = one.to().equals(options.account) ? sum.add(one.amount()) : sum;
+            sum = one.from().equals(options.account) ? sum.subtract(one.amount()) : sum;
+        }
+        return sum.stripTrailingZeros().toPlainString();
+    }
+}
