@@ -1,0 +1,168 @@
+package io.windlass.server.it.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.server.it.harness.Got;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Walks the request schemas of all endpoints: no member is ignored, and no PUT forgets unannounced.
+ */
+class StrictRequestsIT {
+    private static final String MISSPELT = "misspelt_member";
+
+    @TempDir private static Path data;
+    private static RunningServer server;
+    private static JsonNode document;
+
+    /** An endpoint with a JSON body; its path has the examples of its parameters. */
+    private record Operation(
+            String method, String path, String summary, JsonNode schema, JsonNode example) {
+        Got send(JsonNode body) {
+            return server.client().send(method, path, "application/json", body.toString());
+        }
+    }
+
+    @BeforeAll
+    static void start() throws IOException {
+        server = Launch.on(data).startReady();
+        document = server.client().get("/openapi.json").expect(200).json();
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @Test
+    void anUnknownMemberIsRefusedAtEveryDepth() {
+        List<String> ignored = new ArrayList<>();
+        int bodies = 0;
+        for (Operation operation : operations()) {
+            for (JsonNode body : misspelt(operation.schema, operation.example)) {
+                bodies++;
+                String answer = operation.send(body).body();
+                if (!answer.contains(MISSPELT)
+                        || !answer.matches("(?s).*(unknown|invalid)-field.*")) {
+                    ignored.add(
+                            operation.method + " " + operation.path + " " + body + ": " + answer);
+                }
+            }
+        }
+        assertEquals(List.of(), ignored);
+        assertTrue(bodies > 50, "bodies: " + bodies);
+    }
+
+    @Test
+    void aPutKeepsWhatItDoesNotNameOrSaysThatItReplaces() {
+        List<String> forgetful = new ArrayList<>();
+        for (Operation put : operations()) {
+            if (put.method.equals("PUT") && !put.summary.matches("(?i).*replace.*")) {
+                ObjectNode least = JsonNodeFactory.instance.objectNode();
+                put.schema
+                        .path("required")
+                        .forEach(name -> least.set(name.asText(), put.example.get(name.asText())));
+                if (least.size() < put.example.size()) {
+                    forgetful.addAll(forgotten(put, least));
+                }
+            }
+        }
+        assertEquals(List.of(), forgetful);
+    }
+
+    /** A PUT that creates for good refuses the second request, and so forgets nothing. */
+    private static List<String> forgotten(Operation put, JsonNode least) {
+        Got before = put.send(put.example);
+        Got after = put.send(least);
+        if (before.status() >= 300) {
+            return List.of(put.path + " refuses its example: " + before.body());
+        }
+        return put.example
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(
+                        name ->
+                                after.status() < 300
+                                        && after.json().has(name)
+                                        && !after.json().get(name).equals(before.json().get(name)))
+                .map(name -> put.path + " forgets " + name)
+                .toList();
+    }
+
+    /** Copies of a value, each with an unknown member in another of its objects. */
+    private static List<JsonNode> misspelt(JsonNode reference, JsonNode given) {
+        JsonNode schema = resolved(reference);
+        JsonNode value = given.isMissingNode() ? schema.at("/examples/0") : given;
+        List<JsonNode> all = new ArrayList<>();
+        if (schema.has("items")) {
+            for (JsonNode item : misspelt(schema.get("items"), value.path(0))) {
+                ArrayNode copy =
+                        value.isEmpty()
+                                ? JsonNodeFactory.instance.arrayNode().add(item)
+                                : value.deepCopy();
+                copy.set(0, item);
+                all.add(copy);
+            }
+        } else if (!schema.path("properties").isEmpty()) {
+            ObjectNode object =
+                    value.isObject() ? (ObjectNode) value : JsonNodeFactory.instance.objectNode();
+            all.add(object.deepCopy().put(MISSPELT, "1"));
+            for (Map.Entry<String, JsonNode> member : schema.get("properties").properties()) {
+                misspelt(member.getValue(), object.path(member.getKey()))
+                        .forEach(inner -> all.add(object.deepCopy().set(member.getKey(), inner)));
+            }
+        }
+        return all;
+    }
+
+    private static JsonNode resolved(JsonNode schema) {
+        return schema.has("$ref") ? document.at(schema.get("$ref").asText().substring(1)) : schema;
+    }
+
+    private static List<Operation> operations() {
+        List<Operation> all = new ArrayList<>();
+        for (Map.Entry<String, JsonNode> path : document.get("paths").properties()) {
+            for (Map.Entry<String, JsonNode> method : path.getValue().properties()) {
+                JsonNode operation = method.getValue();
+                JsonNode json = operation.at("/requestBody/content/application~1json");
+                if (operation.has("x-windlass-number") && json.has("schema")) {
+                    all.add(
+                            new Operation(
+                                    method.getKey().toUpperCase(Locale.ROOT),
+                                    filled(path.getKey(), operation),
+                                    operation.path("summary").asText(),
+                                    resolved(json.get("schema")),
+                                    json.path("example")));
+                }
+            }
+        }
+        return all;
+    }
+
+    private static String filled(String template, JsonNode operation) {
+        String path = template;
+        for (JsonNode parameter : operation.path("parameters")) {
+            path =
+                    path.replace(
+                            "{" + parameter.path("name").asText() + "}",
+                            resolved(parameter.path("schema")).at("/examples/0").asText());
+        }
+        return path;
+    }
+}
