@@ -57,9 +57,13 @@ record StatementRow(long version, LoggedEvents.Logged<Wallets> logged, long befo
 
     /** One line for each movement of the account, or that of its opening. */
     List<Line> lines(String accountId, Currency currency, Wallets state) {
-        return version == 1
+        List<Movement> all = movements(accountId, state);
+        // A group of format 2 keeps the one row that its release has shown.
+        boolean isOldGroup =
+                all.size() > 1 && all.stream().noneMatch(one -> one.transfer().note().hasDetails());
+        return version == 1 || isOldGroup
                 ? List.of(whole(accountId, currency, state))
-                : movements(accountId, state).stream()
+                : all.stream()
                         .map(
                                 moved ->
                                         line(

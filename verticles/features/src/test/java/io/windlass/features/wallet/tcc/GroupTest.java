@@ -128,7 +128,7 @@ class GroupTest {
         String shop = statement("shop");
         has(shop, "\"transaction_id\":\"g-1\",\"counterparty\":\"alice\",\"amount\":\"1.00\"");
         has(shop, "\"transaction_id\":\"t-1\",\"counterparty\":\"alice\",\"amount\":\"4.00\"");
-        has(statement("alice"), "\"transaction_id\":\"g-1\",\"counterparty\":\"taxes\"");
+        has(statement("alice"), "\"transaction_id\":\"g-1\",\"counterparty\":null");
     }
 
     private String statement(String account) {
