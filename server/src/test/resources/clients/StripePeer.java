@@ -56,7 +56,6 @@ class StripePeer {
                 .setPaymentIntentData(
                         PaymentIntentData.builder().putMetadata("payment_id", "p-1").build())
                 .setSuccessUrl(RETURN_URL)
-                .setCancelUrl(RETURN_URL)
                 .setExpiresAt(0L)
                 .addLineItem(LineItem.builder().setQuantity(1L).setPriceData(price).build())
                 .build();

@@ -58,6 +58,9 @@ public final class Main {
         LOG.info("starting; settings: {}", settings.changes());
         LOG.info("limits: {}", JsonWriter.write(config.allLimits()));
         warnOfFewFiles(settings, config);
+        if (config.payments().hasSandbox() && !config.http().keys().isEmpty()) {
+            LOG.warn("the payment sandbox is on, so test cards pay: set psp to stripe or none");
+        }
         Node node = new Node(config, disk, Features::with, lastLine -> end(FAILED, lastLine));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "stop"));
         if (!Hangup.handle(() -> reload(node, reader))) {

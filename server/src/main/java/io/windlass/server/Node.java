@@ -127,7 +127,7 @@ final class Node {
     }
 
     private List<Feature<?>> features(Features.Maker maker) {
-        var payments = config.payments().settings(() -> address);
+        var payments = config.payments().settings(() -> address, () -> service.format().inUse());
         return engines.queue().behind(maker.with(engines.sets(), live.friends(), payments));
     }
 

@@ -55,6 +55,20 @@ class FeatureContractTest {
                     "TransferRequested",
                     "TransferResumed",
                     "OnlineSettled",
+                    "LaterSettled",
+                    "RefusedRefundNoted",
+                    "BooksOpened",
+                    "PayoutStopped",
+                    "ReportsNoted",
+                    "DisputeLookedUp",
+                    "ChargeLookedUp",
+                    "EntryCorrected",
+                    "RefundCompleted",
+                    "EntryFound",
+                    "OrderRefunded",
+                    "OrderDelivered",
+                    "PayoutBegun",
+                    "PayoutRequested",
                     "CaptureRefused",
                     "Confirmed payment");
 
@@ -146,9 +160,14 @@ class FeatureContractTest {
                 });
     }
 
-    /** {@code StripeTest}, {@code CaptureAcrossTest} and {@code OutageTest} have these answers. */
+    /**
+     * {@code StripeTest}, {@code CaptureAcrossTest}, {@code PaymentContractTest} and {@code
+     * OutageTest} have these answers.
+     */
     private static boolean isMetElsewhere(String answer) {
         return answer.endsWith("stripes")
+                || answer.matches(".*/(payments|payouts|refunds|disputes|sellers|orders|psp)\\b.*")
+                || answer.matches(".*(refund_status|charge_status|reservations/stuck.*)")
                 || answer.contains("/holds/{hold_id}/capture")
                 || answer.endsWith("/reverse PENDING");
     }

@@ -12,6 +12,7 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -22,13 +23,15 @@ import java.util.function.Supplier;
  * @param faults the faults that the sandbox injects
  * @param stripe the account at Stripe, if buyers pay there
  * @param nightly the UTC time of the nightly reconciliation; empty for none
+ * @param hasSandbox whether the sandbox is the provider
  */
 public record PaymentConfig(
         String url,
         String webhooks,
         Set<Fault> faults,
         Stripe stripe,
-        Optional<LocalTime> nightly) {
+        Optional<LocalTime> nightly,
+        boolean hasSandbox) {
     static PaymentConfig of(Settings settings) {
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
         settings.list(Setting.SANDBOX_FAULTS).forEach(word -> faults.add(fault(word)));
@@ -37,18 +40,21 @@ public record PaymentConfig(
                 address(settings, Setting.SANDBOX_WEBHOOKS),
                 Set.copyOf(faults),
                 stripe(settings),
-                nightly(settings));
+                nightly(settings),
+                settings.text(Setting.PSP).equals("sandbox"));
     }
 
-    /** Settings of payments, for a node that listens on {@code own}. */
-    public PaymentSettings settings(Supplier<String> own) {
+    /** Settings of payments, for a node that listens on {@code own} and writes {@code format}. */
+    public PaymentSettings settings(Supplier<String> own, IntSupplier format) {
         return new PaymentSettings(
                 () -> url.isEmpty() ? own.get() : url,
                 webhooks,
                 faults,
                 stripe,
                 nightly,
-                new SecureRandom()::nextLong);
+                new SecureRandom()::nextLong,
+                hasSandbox,
+                () -> format.getAsInt() >= PaymentSettings.FORMAT);
     }
 
     private static Optional<LocalTime> nightly(Settings settings) {
@@ -66,17 +72,17 @@ public record PaymentConfig(
     private static Stripe stripe(Settings settings) {
         String psp = settings.text(Setting.PSP);
         String key = settings.text(Setting.STRIPE_KEY);
-        if (psp.equals("sandbox")) {
-            return Stripe.NONE;
-        }
-        if (!psp.equals("stripe") || key.isEmpty()) {
+        boolean isStripe = psp.equals("stripe") && !key.isEmpty();
+        if (!isStripe && !psp.equals("sandbox") && !psp.equals("none")) {
             throw new SettingsException(
-                    "psp is " + psp + ", it has to be sandbox, or stripe with stripe.key");
+                    "psp is " + psp + ", it has to be sandbox, none, or stripe with stripe.key");
         }
         return new Stripe(
                 address(settings, Setting.STRIPE_URL),
-                key,
-                settings.text(Setting.STRIPE_WEBHOOK_SECRET));
+                isStripe ? key : "",
+                isStripe ? settings.text(Setting.STRIPE_WEBHOOK_SECRET) : "",
+                settings.number(Setting.STRIPE_TENANT, 0, Integer.MAX_VALUE),
+                settings.number(Setting.STRIPE_POLL_SECONDS, 1, 86_400));
     }
 
     private static String address(Settings settings, Setting setting) {

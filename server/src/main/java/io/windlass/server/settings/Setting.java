@@ -120,7 +120,7 @@ public enum Setting {
     PHONE_TOKEN(""),
     /** The number that calls come from. */
     PHONE_FROM(""),
-    /** The payment provider: sandbox or stripe. */
+    /** The payment provider: sandbox, stripe or none. */
     PSP("sandbox"),
     /** The secret key of an account at Stripe. */
     STRIPE_KEY(""),
@@ -128,6 +128,10 @@ public enum Setting {
     STRIPE_WEBHOOK_SECRET(""),
     /** The address of Stripe's API. */
     STRIPE_URL("https://api.stripe.com"),
+    /** The tenant that books the payouts to the bank and other entries of that account. */
+    STRIPE_TENANT("0"),
+    /** The longest pause between two readings of an account's balance transactions. */
+    STRIPE_POLL_SECONDS("300"),
     /** The UTC time, such as 02:30, of the nightly reconciliation of payments; empty for none. */
     RECONCILIATION_TIME(""),
     /** The origins of web pages that may call without a token, like https://admin.example. */

@@ -11,6 +11,8 @@ import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,8 +71,30 @@ class PaymentIT {
             await(client, "/v1/accounts/payments:provider:USD/balance", "/posted", "-20.00");
             await(client, "/v1/accounts/payments:fees:USD/balance", "/posted", "0.50");
             client.get("/v1/audit/trial-balance").has("/balanced", "true");
+            client.get("/v1/accounts/payments:pending:s1/statement")
+                    .has(
+                            "/rows/2/description",
+                            "refund: order_id o-1, payment_id p-1, refund_id r-1");
             aRunFindsAForeignTransfer(client);
+            aLargeFileIsReadInParts(client);
         }
+    }
+
+    private static void aLargeFileIsReadInParts(Client client) {
+        String file =
+                "reference,amount,note\n"
+                        + IntStream.range(0, 12_000)
+                                .mapToObj(i -> "x" + i + ",1.00,\"" + "note\n".repeat(20) + "\"\n")
+                                .collect(Collectors.joining());
+        client.send("POST", "/v1/reconciliations", "text/csv", file + "p-1,30.00")
+                .expect(201)
+                .has("/lines", "12001")
+                .has("/matched", "1");
+        assertTrue(
+                client.send("POST", "/v1/reconciliations", "text/csv", file + "p-1,30,00,x")
+                        .expect(400)
+                        .at("/detail")
+                        .startsWith("row 12002"));
     }
 
     private static void aRunFindsAForeignTransfer(Client client) {

@@ -34,7 +34,7 @@ final class StripeStandIn implements AutoCloseable {
             "transfer":{"id":"tr_1","object":"transfer"},
             "event":{"id":"evt_1","object":"event","api_version":"2020-08-27"}}}""";
 
-    /** The POSTs of the node, one for each idempotency key. */
+    /** The POSTs of the node, one for each path. */
     final List<String> ofNode = new CopyOnWriteArrayList<>();
 
     /** The POSTs with another secret key. */
@@ -79,7 +79,7 @@ final class StripeStandIn implements AutoCloseable {
         int status = 200;
         if (!exchange.getRequestHeaders().getFirst("Authorization").equals("Bearer " + KEY)) {
             ofPeer.add(request);
-        } else if (key != null && keys.add(key)) {
+        } else if (key != null && keys.add(path)) {
             ofNode.add(request);
             status = 500;
         }

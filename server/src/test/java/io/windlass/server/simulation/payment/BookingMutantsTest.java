@@ -131,14 +131,14 @@ class BookingMutantsTest {
                 bug(
                         "refunds in parts are not added up",
                         "payment/rules/RefundOrder",
-                        "refund.amount() > order.get().left()",
-                        "refund.amount() > order.get().amount()",
+                        "payment.isPaid() ? order.left()",
+                        "payment.isPaid() ? order.amount()",
                         "more is refunded than was paid"),
                 bug(
                         "the seller gets the fee as well",
-                        "payment/rules/ShopEvent",
-                        "seller.plus(-left, left - fee, 0)",
-                        "seller.plus(-left, left, 0)",
+                        "payment/state/Income",
+                        "-left, left - fee, 0)",
+                        "-left, left, 0)",
                         "payable"),
                 bug(
                         "a request is repeated after Stripe has forgotten its key",
@@ -152,6 +152,42 @@ class BookingMutantsTest {
                         "answer.isRefused()",
                         "!answer.isAbsent()",
                         "the provider has another sum"));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> plantedBugsAfterTheCharge() {
+        return find(
+                Rules.class,
+                bug(
+                        "a failed refund stays booked",
+                        "payment/state/Refunds",
+                        "claiming.restore(refund, purpose)",
+                        "claiming.note(reason)",
+                        "the provider has another sum"),
+                bug(
+                        "a lost dispute goes back to the seller",
+                        "payment/state/Dispute",
+                        "after.in(Status.LOST) - before.in(Status.LOST)",
+                        "0",
+                        "the provider has another sum"),
+                bug(
+                        "a payout does not wait for the balance transactions",
+                        "payment/state/Payout",
+                        "feed.readSequence() < sequence",
+                        "false",
+                        "a payout has missed a dispute"),
+                bug(
+                        "a balance transaction is booked in each round",
+                        "payment/state/BalanceEntries",
+                        "payment.isPresent() || !isOfIntent",
+                        "!isOfIntent",
+                        ""),
+                bug(
+                        "test money stays in the plain accounts",
+                        "payment/state/Sorting",
+                        "!payment.isBooked() || from.equals(to)",
+                        "true",
+                        "the ledger differs"));
     }
 
     private static Bug bug(String name, String type, String before, String after, String failure) {

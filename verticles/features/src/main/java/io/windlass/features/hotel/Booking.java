@@ -32,9 +32,15 @@ record Booking(
                         example = "450.00",
                         omitted = true,
                         type = AmountType.class)
-                Optional<String> refund)
+                Optional<String> refund,
+        @Property(value = "The state of that refund.", omitted = true)
+                Optional<Aftermath.RefundStatus> refundStatus,
+        @Property(value = "The state of a charge that the guest's bank has taken.", omitted = true)
+                Optional<Aftermath.ChargeStatus> chargeStatus)
         implements RecordDocument {
-    static Booking of(Reservation one, Denomination money) {
+    static Booking of(Reservation one, Hotels state) {
+        Denomination money = state.money(one.id());
+        Aftermath aftermath = state.aftermath(one.id());
         boolean isDraft = one.status() == Status.DRAFT;
         boolean isTransfer = one.money().attempts() > 0 && !one.isOnline();
         boolean isCancelled = one.status() == Status.CANCELLED;
@@ -50,6 +56,9 @@ record Booking(
                 one.isOnline()
                         ? Optional.of(one.id().transaction(one.money().online().attempt()))
                         : Optional.empty(),
-                isCancelled ? Optional.of(money.format(one.money().refund())) : Optional.empty());
+                isCancelled ? Optional.of(money.format(one.money().refund())) : Optional.empty(),
+                aftermath.refundOf(one),
+                Optional.of(aftermath.charge())
+                        .filter(charge -> charge != Aftermath.ChargeStatus.PAID));
     }
 }

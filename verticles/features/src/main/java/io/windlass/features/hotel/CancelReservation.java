@@ -75,8 +75,8 @@ record CancelReservation(Reservation.Id id, String reason, boolean isDryRun, Lis
     }
 
     private Outcome<Hotels> told(Hotels state, Status status, long refund) {
-        String shown = state.money(id).format(refund);
-        return Outcome.answered(Answer.done(new HotelDocuments.Cancellation(id, status, shown)));
+        return Outcome.answered(
+                Answer.done(HotelDocuments.Cancellation.of(state, id, status, refund)));
     }
 
     private long refund(Reservation now, Moment moment) {

@@ -34,10 +34,7 @@ sealed interface DeskQuestion extends Question<Hotels> {
         @Override
         public Finding<Hotels> ask(Hotels committed, Moment now) {
             return Finding.found(
-                    committed
-                            .reservations
-                            .find(id)
-                            .map(one -> Booking.of(one, committed.money(id))),
+                    committed.reservations.find(id).map(one -> Booking.of(one, committed)),
                     HotelRejection.RESERVATION_NOT_FOUND);
         }
     }
@@ -74,13 +71,12 @@ sealed interface DeskQuestion extends Question<Hotels> {
                             .limit(limit + 1L)
                             .toList();
             List<Guests> page = found.subList(0, Math.min(limit, found.size()));
-            Denomination money = hotel.get().money();
             return new Finding.Found<>(
                     Answer.done(
                             new Page(
                                     page.stream()
                                             .map(one -> committed.reservations.at(one.row()))
-                                            .map(one -> Booking.of(one, money))
+                                            .map(one -> Booking.of(one, committed))
                                             .toList(),
                                     found.size() > page.size()
                                             ? Optional.of(

@@ -13,4 +13,5 @@ sealed interface HotelCommand extends RecordCommand<Hotels>
                 SettleReservation,
                 PayOnline,
                 SettleOnline,
-                NoteTidings {}
+                NoteTidings,
+                AftermathCommand {}

@@ -65,8 +65,29 @@ final class HotelDocuments {
             Reservation.Id id,
             @Property("The status.") Status status,
             @Property(value = "The refund.", example = "450.00", type = AmountType.class)
-                    String refund)
-            implements RecordDocument {}
+                    String refund,
+            @Property(
+                            value = "The state of a refund by card that has not succeeded.",
+                            omitted = true)
+                    Optional<Aftermath.RefundStatus> refundStatus)
+            implements RecordDocument {
+        Cancellation(Reservation.Id id, Status status, String refund) {
+            this(id, status, refund, Optional.empty());
+        }
+
+        /** The answer for a cancellation whose refund is booked. */
+        static Cancellation of(Hotels state, Reservation.Id id, Status status, long refund) {
+            return new Cancellation(
+                    id,
+                    status,
+                    state.money(id).format(refund),
+                    Optional.of(state.aftermath(id).refund())
+                            .filter(
+                                    known ->
+                                            refund > 0
+                                                    && known != Aftermath.RefundStatus.SUCCEEDED));
+        }
+    }
 
     static Draft draft(
             Reservation.Id id,

@@ -6,12 +6,14 @@ import static io.windlass.kernel.record.RecordEndpoint.get;
 import static io.windlass.kernel.record.RecordEndpoint.post;
 import static io.windlass.kernel.record.RecordEndpoint.put;
 
+import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
@@ -35,22 +37,37 @@ final class HotelEndpoints {
             Hotel.Id id,
             @Property(value = "The currency of its prices; it cannot change.", example = "USD")
                     String currency,
-            Hotel.Profile profile) {}
+            @Property(value = "Its name.", example = "Harbour", min = 1, max = 200) String name,
+            @Property(
+                            value = "The time zone of its dates; UTC for a new hotel.",
+                            example = "Europe/Lisbon",
+                            type = ZoneType.class)
+                    Optional<String> timeZone,
+            @Property(
+                            value =
+                                    "The rooms sold beyond capacity, in percent;"
+                                            + " 10 for a new hotel.",
+                            example = "10",
+                            max = 100)
+                    Optional<Integer> overbookingPercent,
+            @Property(
+                            value =
+                                    "The refund steps; for a new hotel a full refund"
+                                            + " until two days before arrival.",
+                            max = 10)
+                    Optional<List<Hotel.RefundStep>> cancellation) {
+        Hotel.Profile profile() {
+            return new Hotel.Profile(
+                            name,
+                            timeZone.orElse("UTC"),
+                            overbookingPercent.orElse(10),
+                            cancellation.orElse(List.of()))
+                    .complete();
+        }
+    }
 
     static final List<Endpoint<Hotels>> ALL =
             List.of(
-                    new Endpoint<>(
-                            601,
-                            Endpoint.Method.PUT,
-                            HOTEL,
-                            OPERATE,
-                            "Creates or updates a hotel",
-                            SET.fields(),
-                            Optional.empty(),
-                            new Verb.Submit<>(
-                                    RecordEndpoint.result(Hotel.Told.class),
-                                    List.of(Success.DONE, Success.CREATED),
-                                    HotelEndpoints::read)),
                     get(602, HOTEL, READ, "Reads a hotel")
                             .asks(DeskQuestion.ShowHotel.class, Hotel.Told.class),
                     put(
@@ -69,7 +86,7 @@ final class HotelEndpoints {
                                     OPERATE,
                                     "Changes rates, rooms and restrictions of nights, all or none")
                             .submits(OwnerCommand.ChangeInventory.class, OwnerEvent.Changed.class),
-                    put(605, HOTEL + "/pricing", OPERATE, "Sets prices by occupancy")
+                    put(605, HOTEL + "/pricing", OPERATE, "Replaces the prices by occupancy")
                             .submits(OwnerCommand.SetRoomPrices.class, OwnerEvent.Prices.class),
                     post(
                                     606,
@@ -103,6 +120,21 @@ final class HotelEndpoints {
 
     private HotelEndpoints() {}
 
+    static Endpoint<Hotels> putHotel(PaymentSettings settings) {
+        return new Endpoint<>(
+                601,
+                Endpoint.Method.PUT,
+                HOTEL,
+                OPERATE,
+                "Creates or updates a hotel",
+                SET.fields(),
+                Optional.empty(),
+                new Verb.Submit<>(
+                        RecordEndpoint.result(Hotel.Told.class),
+                        List.of(Success.DONE, Success.CREATED),
+                        request -> read(request, settings.isUpgraded().getAsBoolean())));
+    }
+
     private static Read<Verb.Watching<Hotels>> watch(Request request) {
         DeskQuestion.ShowArrivals day = WATCH.read(request);
         return Read.good(
@@ -114,18 +146,25 @@ final class HotelEndpoints {
     }
 
     /** The account of a hotel may live in another partition, which the hotel has to know. */
-    private static Read<Verb.Intent<Hotels>> read(Request request) {
+    private static Read<Verb.Intent<Hotels>> read(Request request, boolean isUpgraded) {
         HotelSet set = SET.read(request);
+        List<String> kept =
+                SET.fields().stream()
+                        .filter(field -> request.find(field).isEmpty())
+                        .map(Field::name)
+                        .toList();
         return Denomination.of(request, "currency", set.currency)
                 .then(
                         money -> {
-                            IntFunction<OwnerCommand.PutHotel> command =
-                                    partition ->
-                                            new OwnerCommand.PutHotel(
-                                                    set.id,
-                                                    set.profile.complete(),
-                                                    money,
-                                                    partition);
+                            IntFunction<OwnerCommand> command =
+                                    partition -> {
+                                        OwnerCommand.PutHotel put =
+                                                new OwnerCommand.PutHotel(
+                                                        set.id, set.profile(), money, partition);
+                                        return isUpgraded
+                                                ? new OwnerCommand.ChangeHotel(put, kept)
+                                                : put;
+                                    };
                             Route route =
                                     Route.of(request.tenant(), set.id.hotelId(), set.id.account());
                             return Read.good(new Verb.Intent<>(route, command.apply(0), command));

@@ -12,4 +12,5 @@ sealed interface HotelEvent extends DescribedEvent<Hotels>
                 ReservationSettled,
                 ReservationPayingOnline,
                 OnlineSettled,
-                TidingsNoted {}
+                TidingsNoted,
+                AftermathEvent {}

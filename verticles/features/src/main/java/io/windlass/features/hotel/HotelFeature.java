@@ -60,7 +60,7 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
 
     @Override
     public List<String> webhookEvents() {
-        return List.of("reservation.paid", "reservation.cancelled");
+        return HotelWebhooks.ALL;
     }
 
     @Override
@@ -85,7 +85,10 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
 
     @Override
     public List<Endpoint<Hotels>> endpoints() {
-        return Stream.of(HotelEndpoints.ALL, ReservationEndpoints.all(payments))
+        return Stream.of(
+                        List.of(HotelEndpoints.putHotel(payments)),
+                        HotelEndpoints.ALL,
+                        ReservationEndpoints.all(payments))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -112,8 +115,11 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
 
     @Override
     public List<Command<Hotels>> due(Hotels committed, long nowNanos) {
-        return committed.byEnd.between(0, nowNanos, DUE_MAX).stream()
-                .<Command<Hotels>>map(one -> new EndDraft(one.id()))
-                .toList();
+        List<Command<Hotels>> due = committed.refused.due(committed, nowNanos, DUE_MAX);
+        committed
+                .byEnd
+                .between(0, nowNanos, DUE_MAX)
+                .forEach(one -> due.add(new EndDraft(one.id())));
+        return due;
     }
 }

@@ -6,6 +6,7 @@ import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.ChannelTables;
 import io.windlass.kernel.channel.Channels;
+import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
@@ -28,15 +29,17 @@ final class Hotels implements ChannelState {
     private static final RowType<DecidedId> KEYS = DecidedId.rows("reservation-keys");
 
     static final List<RowType<?>> TABLES =
-            Stream.concat(
-                            Stream.of(
+            Stream.<List<? extends RowType<?>>>of(
+                            List.of(
                                     Hotel.ROWS,
                                     RoomType.ROWS,
                                     Night.ROWS,
                                     Reservation.ROWS,
                                     Tidings.ROWS,
                                     KEYS),
-                            CHANNELS.all().stream())
+                            CHANNELS.all(),
+                            List.of(Aftermath.ROWS))
+                    .<RowType<?>>flatMap(List::stream)
                     .toList();
 
     /** The time for which an expired draft is kept. */
@@ -57,6 +60,8 @@ final class Hotels implements ChannelState {
 
     final WebhookOutbox<Long, Tidings> tidings;
     final Arrivals stays = new Arrivals();
+    final Records<Reservation.Id, Aftermath> aftermaths;
+    final RefusedRefunds refused = new RefusedRefunds();
     final DecidedIds keys;
     private final Channels channels;
     private final PaymentSettings settings;
@@ -71,8 +76,10 @@ final class Hotels implements ChannelState {
         this.byEnd = reservations.sortedBy(Hotels::end);
         this.tidings = new WebhookOutbox<>(Tidings.ROWS.in(source));
         reservations.follow(stays);
+        reservations.follow(refused);
         this.keys = new DecidedIds(source, KEYS);
         this.channels = CHANNELS.in(source);
+        this.aftermaths = Aftermath.ROWS.in(source);
     }
 
     @Override
@@ -110,6 +117,15 @@ final class Hotels implements ChannelState {
         if (before != reservation.status()) {
             Tidings.of(reservation, moment).ifPresent(tidings::put);
         }
+    }
+
+    Aftermath aftermath(Reservation.Id id) {
+        return aftermaths.find(id).orElse(Aftermath.none(id));
+    }
+
+    /** Queues a webhook. An event queues at most one. */
+    void announce(Reservation.Id id, String event, Moment moment) {
+        tidings.put(new Tidings(moment.sequence(), id, event, Retry.now(moment.timeNanos())));
     }
 
     /** The address where the guest pays. */

@@ -35,7 +35,18 @@ record OnlineSettled(SettleOnline cause, long total, Online online)
                     outcome.amount() == 0 && now.money().refund() == 0
                             ? Giving.NOTHING
                             : Giving.DONE;
-            state.put(now.with(now.status(), now.money().given(giving, outcome.amount())), moment);
+            boolean isFailed =
+                    outcome.amount() > 0
+                            && state.aftermath(now.id()).refund() == Aftermath.RefundStatus.FAILED;
+            state.put(
+                    now.with(
+                            now.status(),
+                            now.money()
+                                    .given(isFailed ? Giving.REFUSED : giving, outcome.amount())),
+                    moment);
+            if (isFailed) {
+                state.announce(now.id(), HotelWebhooks.REFUND_FAILED, moment);
+            }
         }
     }
 
@@ -56,10 +67,8 @@ record OnlineSettled(SettleOnline cause, long total, Online online)
             case REFUSED -> Answer.rejected(cause.outcome().rejection().orElseThrow());
             case GIVEN_BACK ->
                     Answer.done(
-                            new HotelDocuments.Cancellation(
-                                    cause.id(),
-                                    Status.CANCELLED,
-                                    state.money(cause.id()).format(cause.outcome().amount())));
+                            HotelDocuments.Cancellation.of(
+                                    state, cause.id(), Status.CANCELLED, cause.outcome().amount()));
             case PAID ->
                     Answer.created(
                             HotelDocuments.online(
@@ -69,7 +78,7 @@ record OnlineSettled(SettleOnline cause, long total, Online online)
                                     online.attempt(),
                                     "",
                                     moment.position()));
-            case ENDED -> Answer.rejected(HotelRejection.DRAFT_EXPIRED);
+            default -> Answer.rejected(HotelRejection.DRAFT_EXPIRED);
         };
     }
 

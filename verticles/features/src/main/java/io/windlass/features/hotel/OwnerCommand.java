@@ -50,6 +50,30 @@ sealed interface OwnerCommand extends HotelCommand {
         }
     }
 
+    /** Changes a hotel, and keeps the members that its request has left out. */
+    @Message(value = 0x060F, format = 3)
+    record ChangeHotel(PutHotel put, List<String> kept) implements OwnerCommand {
+        @Override
+        public boolean isOpening() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Hotels> decide(Hotels state, Moment moment) {
+            Hotel.Profile given = put.profile;
+            Hotel.Profile before = state.hotels.find(put.id).map(Hotel::profile).orElse(given);
+            Hotel.Profile merged =
+                    new Hotel.Profile(
+                            given.name(),
+                            (kept.contains("time_zone") ? before : given).timeZone(),
+                            (kept.contains("overbooking_percent") ? before : given)
+                                    .overbookingPercent(),
+                            (kept.contains("cancellation") ? before : given).cancellation());
+            return new PutHotel(put.id, merged, put.money, put.accountPartition)
+                    .decide(state, moment);
+        }
+    }
+
     /** Adds or changes a room type. */
     @Message(value = 0x0602, format = 2)
     record PutRoomType(

@@ -153,7 +153,7 @@ record Reservation(
         OPEN(1),
         /** The refund was made. */
         DONE(2),
-        /** The wallet refused the refund; the next cancellation retries it. */
+        /** The wallet or the provider refused the refund; the next cancellation retries it. */
         REFUSED(3);
 
         private final int code;

@@ -51,7 +51,8 @@ final class ReservationEndpoints {
                 get(623, PATH, READ, "Reads a reservation")
                         .asks(DeskQuestion.ShowReservation.class, Booking.class),
                 ReservationWatcher.endpoint(PATH + "/live"),
-                Cancellations.ENDPOINT);
+                Cancellations.ENDPOINT,
+                ListStuckRefunds.ENDPOINT);
     }
 
     private ReservationEndpoints() {}

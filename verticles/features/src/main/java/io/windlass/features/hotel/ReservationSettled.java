@@ -32,6 +32,9 @@ record ReservationSettled(SettleReservation cause, boolean isRefund, long amount
         if (isRefund) {
             Giving giving = isDone ? Giving.DONE : Giving.REFUSED;
             state.put(now.with(Status.CANCELLED, now.money().given(giving)), moment);
+            if (isDone) {
+                state.aftermath(now.id()).refunded(state, moment);
+            }
         } else if (isDone) {
             state.put(now.with(Status.PAID, now.money().paidAt(moment.sequence())), moment);
         } else {

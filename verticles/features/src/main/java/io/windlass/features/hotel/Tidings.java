@@ -34,8 +34,8 @@ record Tidings(long sequence, Reservation.Id reservation, String event, Retry re
                                 moment.sequence(),
                                 now.id(),
                                 now.status() == Status.PAID
-                                        ? "reservation.paid"
-                                        : "reservation.cancelled",
+                                        ? HotelWebhooks.PAID
+                                        : HotelWebhooks.CANCELLED,
                                 Retry.now(moment.timeNanos())))
                 : Optional.empty();
     }
@@ -59,16 +59,20 @@ record Tidings(long sequence, Reservation.Id reservation, String event, Retry re
     }
 
     private Document booking(Hotels committed) {
-        return Booking.of(
-                committed.reservations.find(reservation).orElseThrow(),
-                committed.money(reservation));
+        return Booking.of(committed.reservations.find(reservation).orElseThrow(), committed);
     }
 
     /** Hashes the reservation id, which may be too long for a message id. */
     private String messageId() {
+        boolean happensOnce =
+                event.equals(HotelWebhooks.PAID) || event.equals(HotelWebhooks.CANCELLED);
         HexFormat hex = HexFormat.of();
         Id128 hash = reservation.hash();
-        return hex.toHexDigits(hash.high()) + hex.toHexDigits(hash.low()) + "-" + event;
+        return hex.toHexDigits(hash.high())
+                + hex.toHexDigits(hash.low())
+                + "-"
+                + event
+                + (happensOnce ? "" : "-" + sequence);
     }
 
     @Override

@@ -8,9 +8,13 @@ import io.windlass.features.payment.reconciliation.ReconciliationSteps;
 import io.windlass.features.payment.reconciliation.RunCommand;
 import io.windlass.features.payment.reconciliation.RunEvent;
 import io.windlass.features.payment.reconciliation.Upload;
+import io.windlass.features.payment.rules.ModeCommand;
+import io.windlass.features.payment.rules.ModeEvent;
 import io.windlass.features.payment.rules.OrderCommand;
 import io.windlass.features.payment.rules.OrderEvent;
 import io.windlass.features.payment.rules.RefundOrder;
+import io.windlass.features.payment.rules.ReportCommand;
+import io.windlass.features.payment.rules.ReportEvent;
 import io.windlass.features.payment.rules.RiskCalls;
 import io.windlass.features.payment.rules.RiskCommand;
 import io.windlass.features.payment.rules.RiskEvent;
@@ -22,6 +26,8 @@ import io.windlass.features.payment.rules.ShopEvent;
 import io.windlass.features.payment.rules.StripeCommand;
 import io.windlass.features.payment.rules.StripeEvent;
 import io.windlass.features.payment.rules.TransferSettled;
+import io.windlass.features.payment.sandbox.FaultCommand;
+import io.windlass.features.payment.sandbox.FaultEvent;
 import io.windlass.features.payment.sandbox.PaymentEffects;
 import io.windlass.features.payment.sandbox.PaymentPages;
 import io.windlass.features.payment.sandbox.ProviderCommand;
@@ -29,10 +35,11 @@ import io.windlass.features.payment.sandbox.ProviderEvent;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.stripe.StripeApi;
-import io.windlass.features.payment.stripe.StripeMoneyCalls;
+import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.SandboxCharge;
+import io.windlass.features.payment.state.WebhookEvents;
+import io.windlass.features.payment.stripe.StripeCalls;
 import io.windlass.features.payment.stripe.StripePages;
-import io.windlass.features.payment.stripe.StripeSessionCalls;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
@@ -65,6 +72,9 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
                                     OrderCommand.class,
                                     RiskCommand.class,
                                     RunCommand.class,
+                                    ModeCommand.class,
+                                    ReportCommand.class,
+                                    FaultCommand.class,
                                     SettleTransfer.class)
                                     .stream(),
                             Stream.of(Payments.CHANNELS.<Payments>command()))
@@ -80,6 +90,9 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
                                     OrderEvent.class,
                                     RiskEvent.class,
                                     RunEvent.class,
+                                    ModeEvent.class,
+                                    ReportEvent.class,
+                                    FaultEvent.class,
                                     TransferSettled.class)
                                     .stream(),
                             Stream.of(Payments.CHANNELS.<Payments>event()))
@@ -109,15 +122,7 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
 
     @Override
     public List<String> webhookEvents() {
-        return List.of(
-                "payment.processing",
-                "payment.succeeded",
-                "payment.failed",
-                "payment.cancelled",
-                "payment.refunded",
-                "payout.paid",
-                "payout.failed",
-                "reconciliation.ended");
+        return WebhookEvents.ALL;
     }
 
     @Override
@@ -148,7 +153,7 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
     @Override
     public List<Page<Payments>> pages() {
         return Stream.of(
-                        PaymentPages.all(),
+                        PaymentPages.all(settings),
                         BookPages.all(settings),
                         new StripePages(settings).all())
                 .flatMap(List::stream)
@@ -178,7 +183,7 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
                                         new ProviderCommand.LookUp(
                                                 one.id(), one.retry().attempts())));
         committed.payoutsByTime.between(0, nowNanos, DUE_MAX).stream()
-                .filter(one -> !committed.postings.contains(one.posting()))
+                .filter(one -> one.isReady(committed) && !awaitsSandbox(committed, one, nowNanos))
                 .forEach(one -> due.add(new SellerCommand.EndPayout(one.id())));
         committed
                 .postingsByTime
@@ -189,7 +194,27 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
                                         new SellerCommand.PostAgain(
                                                 one.id(), one.retry().attempts())));
         due.addAll(new ReconciliationSteps(committed, nowNanos).commands(settings.nightly()));
+        due.addAll(FaultCommand.due(committed, nowNanos, DUE_MAX));
+        due.addAll(new StripeCalls(committed, settings, nowNanos).failures());
+        if (settings.isUpgraded().getAsBoolean()) {
+            due.addAll(ModeCommand.due(committed, settings.psp()));
+        }
         return due;
+    }
+
+    /**
+     * Whether the sandbox has lost a webhook before a payout began, and the node has yet to find
+     * it.
+     */
+    private static boolean awaitsSandbox(Payments committed, Payout payout, long nowNanos) {
+        return committed
+                .sandboxChargesByTime
+                .between(0, nowNanos + SandboxCharge.LOOK_UP_NANOS, DUE_MAX)
+                .stream()
+                .anyMatch(
+                        charge ->
+                                charge.id().tenant() == payout.id().tenant()
+                                        && charge.sequence() < payout.sequence());
     }
 
     @Override
@@ -198,11 +223,7 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
                 new ArrayList<>(new PaymentEffects(committed, settings, nowNanos).all());
         effects.addAll(RiskCalls.effects(committed, nowNanos));
         effects.addAll(new ReconciliationSteps(committed, nowNanos).effects());
-        if (settings.stripe().isUsed()) {
-            StripeApi api = new StripeApi(settings.stripe());
-            effects.addAll(new StripeSessionCalls(committed, api, nowNanos).all());
-            effects.addAll(new StripeMoneyCalls(committed, api, nowNanos).all());
-        }
+        effects.addAll(new StripeCalls(committed, settings, nowNanos).effects());
         return effects;
     }
 }

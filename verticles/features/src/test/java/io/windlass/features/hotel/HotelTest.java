@@ -3,6 +3,7 @@ package io.windlass.features.hotel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.kernel.field.FieldType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +31,20 @@ class HotelTest {
     @Test
     void aHotelSellsMoreRoomsThanItHas() {
         house.rooms(20, "100");
+        String put = "PUT /v1/hotels/{hotel_id}";
+        assertTrue(
+                house.hotel(put, "hotel_id", "h1", "name", "Quay", "currency", "USD")
+                        .contains("\"overbooking_percent\":0"));
         house.hotel(
-                "PUT /v1/hotels/{hotel_id}",
+                put,
                 "hotel_id",
                 "h1",
                 "name",
                 "Harbour",
                 "currency",
-                "USD");
+                "USD",
+                "overbooking_percent",
+                FieldType.NULL);
         assertTrue(house.draft(FIRST, THIRD, "rooms", 22L).startsWith("h1:"));
         assertTrue(house.draft(FIRST, THIRD).startsWith("sold-out"));
     }

@@ -103,6 +103,21 @@ class OnlineStaysTest {
     }
 
     @Test
+    void aRefundThatTheProviderRefusesIsShownAndCanBeRepeated() {
+        String simulate = "POST /sandbox/payments/{payment_id}/simulate";
+        house.payOnline(draft);
+        card("pays");
+        house.payments(Duration.ofSeconds(3));
+        house.payment(simulate, "payment_id", draft + "-1", "event", "refunds_fail");
+        house.cancel(draft);
+        assertTrue(
+                house.hotel("GET /v1/reservations/stuck").contains("\"refund_status\":\"FAILED\""));
+        house.payment(simulate, "payment_id", draft + "-1", "event", "refunds_succeed");
+        house.cancel(draft);
+        assertTrue(house.show(draft).contains("\"refund_status\":\"SUCCEEDED\""));
+    }
+
+    @Test
     void aPageThatNobodyPaysGivesTheRoomBack() {
         house.payOnline(draft);
         assertTrue(house.draft("2027-03-01", "2027-03-03").startsWith("sold-out"));

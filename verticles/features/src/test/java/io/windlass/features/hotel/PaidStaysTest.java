@@ -121,8 +121,12 @@ class PaidStaysTest {
         freeze("freeze", "direction", "credit");
         house.cancel(draft);
         assertEquals("50.00", house.balance("alice"));
+        assertTrue(
+                house.hotel("GET /v1/reservations/stuck").contains("\"refund_status\":\"OPEN\""));
         freeze("unfreeze");
-        house.cancel(draft);
+        house.called().pass(Duration.ofSeconds(1));
+        house.called().pass(Duration.ofMinutes(1));
+        house.carry();
         assertEquals("250.00", house.balance("alice"));
         house.cancel(draft);
         assertEquals("250.00", house.balance("alice"));

@@ -123,7 +123,7 @@ public final class MoneyPartition {
     /** The wallet's balance of an account of payments, such as {@code fees:USD}. */
     public long posted(String account) {
         String id = Ledger.PREFIX + account;
-        return read(cut -> PostedBalances.of(cut, 0, Set.of(id)).get(id));
+        return read(cut -> PostedBalances.of(cut, 0, Set.of(id)).getOrDefault(id, 0L));
     }
 
     private <T> T read(Function<Cut, T> reader) {

@@ -6,20 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.payment.reconciliation.LedgerAudit;
-import io.windlass.features.payment.sandbox.ProviderEvent;
-import io.windlass.features.payment.state.Card;
+import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.Psp;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.SettlementItem;
+import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.rule.Event;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -30,7 +31,7 @@ final class PaymentInvariants {
     private final Payments state;
     private final Set<String> paidOrders = new HashSet<>();
     private final Map<String, Long> atSandbox = new HashMap<>();
-    private long atProviders;
+    private final Map<String, Long> owed = new HashMap<>();
 
     PaymentInvariants(MoneyPartition node, StripeModel stripe) {
         this.node = node;
@@ -48,26 +49,80 @@ final class PaymentInvariants {
 
     /** Holds once nothing is under way. */
     void checkAll() {
-        for (Event<?> event : node.log()) {
-            if (event instanceof ProviderEvent.CardUsed used
-                    && used.cause().card() != Card.DECLINED) {
-                Payment payment = used.cause().payment(state).orElseThrow();
-                atSandbox.merge(payment.id().paymentId(), payment.amount(), Long::sum);
-            }
-        }
-        state.sandbox.forEach(this::countRefund);
+        state.sandbox.forEach(this::countEntry);
         state.payments.forEach(this::checkPayment);
         state.payouts.forEach(this::checkPayout);
         state.sellers.forEach(this::checkSeller);
-        assertEquals(-atProviders, node.posted("provider:USD"), "the provider's account is wrong");
+        long atSandboxAll = atSandbox.values().stream().mapToLong(Long::longValue).sum();
+        assertEquals(
+                -atSandboxAll,
+                posted(Psp.SANDBOX, "provider:USD")
+                        + posted(Psp.SANDBOX, "costs:USD")
+                        + posted(Psp.SANDBOX, "settled:USD"),
+                "the sandbox's account is wrong");
+        Psp psp = Psp.STRIPE_TEST;
+        assertEquals(
+                stripe.total("", "fee") - stripe.total("", "amount"),
+                posted(psp, "provider:USD"),
+                "the provider's account is wrong");
+        assertEquals(
+                stripe.total("fee", "amount") - stripe.total("", "fee"),
+                posted(psp, "costs:USD"),
+                "costs");
+        assertEquals(stripe.total("payout", "amount"), posted(psp, "settled:USD"), "settled");
+        assertEquals(
+                stripe.total("transfer", "amount"), posted(psp, "transferred:USD"), "transferred");
+        stripe.disputes()
+                .forEach(
+                        id ->
+                                assertEquals(
+                                        stripe.status(id).toUpperCase(Locale.ROOT),
+                                        state.disputes
+                                                .find(new Dispute.Id(0, id))
+                                                .orElseThrow()
+                                                .status()
+                                                .word(),
+                                        "a dispute"));
         checkLedger();
     }
 
-    private void countRefund(SettlementItem entry) {
-        if (entry.kind() == SettlementItem.Kind.REFUND) {
-            Refund refund = state.refunds.find(new Refund.Id(0, entry.reference())).orElseThrow();
-            atSandbox.merge(refund.paymentId(), -entry.amount(), Long::sum);
-        }
+    /** Holds when a transfer is released: it knows the disputes that Stripe had when it began. */
+    void checkRelease(Payout.Id id, List<String> disputes) {
+        Seller seller = state.seller(state.payouts.find(id).orElseThrow());
+        assertTrue(
+                disputes.stream()
+                        .allMatch(
+                                one ->
+                                        state.disputes.contains(new Dispute.Id(0, one))
+                                                || !isBooked(stripe.intent(one))),
+                "a payout has missed a dispute");
+        boolean isClaimed =
+                state.books.balance(seller.id(), Psp.STRIPE_TEST).claimedSequence()
+                        > state.payouts.find(id).orElseThrow().sequence();
+        assertTrue(!isClaimed || seller.payable() >= 0, "a seller gets money that is gone");
+    }
+
+    private boolean isBooked(String intent) {
+        return state.stripe
+                .payment(new StripeFeed.Id(0, Psp.STRIPE_TEST), intent)
+                .filter(Payment::isPaid)
+                .isPresent();
+    }
+
+    private long posted(Psp psp, String account) {
+        return psp.isStripe() && !state.books.main(0).isStripe()
+                ? 0
+                : node.posted(state.books.accounts(0, psp).name(account));
+    }
+
+    private void countEntry(SettlementItem entry) {
+        String name = entry.reference();
+        String payment =
+                state.refunds
+                        .find(new Refund.Id(0, name))
+                        .map(Refund::paymentId)
+                        .orElse(name.substring(name.indexOf(' ') + 1));
+        atSandbox.merge(payment, entry.signed(), Long::sum);
     }
 
     private void checkPayment(Payment payment) {
@@ -77,18 +132,30 @@ final class PaymentInvariants {
             assertTrue(
                     !payment.isPaid() || paidOrders.add(order.orderId()), "an order is paid twice");
             assertTrue(order.left() >= 0, "more is refunded than was paid");
+            long share = payment.isBooked() ? order.left() - order.fee() : 0;
+            owed.merge(state.books.standing(payment).psp() + order.sellerId(), share, Long::sum);
         }
         long kept = stripe.kept(id) + atSandbox.getOrDefault(id, 0L);
+        long ofOrders = payment.isBooked() ? payment.amount() - payment.refunded() : 0;
         assertEquals(
-                payment.isPaid() ? payment.amount() - payment.refunded() : 0,
+                ofOrders + state.books.standing(payment).unallocated(),
                 kept,
                 "the provider has another sum");
-        atProviders += kept;
+        assertEquals(
+                payment.isPaid() ? Math.max(0, kept) : 0,
+                ofOrders,
+                "sellers have money that is gone");
     }
 
     private void checkPayout(Payout payout) {
         assertNotEquals(Payout.Status.PROCESSING, payout.status(), "a payout has no end");
-        boolean isTransferred = payout.status() == Payout.Status.PAID && state.sessions.count() > 0;
+        boolean isTransferred =
+                payout.status() == Payout.Status.PAID
+                        && state.books.standing(payout.id()).accounts().psp().isStripe();
+        owed.merge(
+                state.books.standing(payout.id()).accounts().psp() + payout.sellerId(),
+                payout.status() == Payout.Status.PAID ? -payout.amount() : 0,
+                Long::sum);
         assertEquals(
                 isTransferred ? payout.amount() : 0,
                 stripe.transferred(payout.id().payoutId()),
@@ -97,7 +164,14 @@ final class PaymentInvariants {
 
     private void checkSeller(Seller seller) {
         String id = seller.id().sellerId();
-        assertEquals(node.posted("pending:" + id), seller.pending(), "pending");
-        assertEquals(node.posted("payable:" + id), seller.payable(), "payable");
+        for (Psp psp : List.of(Psp.SANDBOX, state.books.main(0))) {
+            Seller there = state.books.at(seller, psp);
+            assertEquals(posted(psp, "pending:" + id), there.pending(), "pending");
+            assertEquals(posted(psp, "payable:" + id), there.payable(), "payable");
+            assertEquals(
+                    owed.getOrDefault(psp + id, 0L),
+                    there.pending() + there.payable(),
+                    "test money has met other money");
+        }
     }
 }

@@ -1,19 +1,26 @@
 package io.windlass.features.payment;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.windlass.features.payment.api.ListStuck;
 import io.windlass.features.payment.rules.RefundOrder;
+import io.windlass.features.payment.rules.ReportEvent;
 import io.windlass.features.payment.rules.SellerCommand;
 import io.windlass.features.payment.rules.ShopCommand;
-import io.windlass.features.payment.rules.StripeCommand;
+import io.windlass.features.payment.rules.StripeEvent;
+import io.windlass.features.payment.sandbox.Card;
+import io.windlass.features.payment.sandbox.FaultCommand;
+import io.windlass.features.payment.sandbox.Happening;
 import io.windlass.features.payment.sandbox.PaymentEffects;
 import io.windlass.features.payment.sandbox.ProviderCommand;
-import io.windlass.features.payment.state.Card;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.Psp;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.Seller;
+import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
@@ -21,8 +28,11 @@ import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Event;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
@@ -35,13 +45,16 @@ public final class PaymentRun {
     private static final PaymentFeature FEATURE = Shop.newFeature(Shop.STRIPE, Optional.empty());
     private static final long SECOND = 1_000_000_000L;
     private static final long HOUR = 3_600 * SECOND;
-    private static final int STEPS = 80;
+    private static final int STEPS = 120;
     private static final int CARTS = 2;
     private static final List<Card> CARDS = List.of(Card.values());
-    private static final int ROUNDS_MAX = 40;
+    private static final List<Happening> HAPPENINGS = List.of(Happening.values());
+    private static final int ROUNDS_MAX = 150;
 
     private final MoneyPartition node = new MoneyPartition(FEATURE);
-    private final StripeModel stripe = new StripeModel();
+    private final StripeModel stripe;
+    private final PaymentInvariants invariants;
+    private final Map<Payout.Id, List<String>> disputesBefore = new HashMap<>();
     private final List<Effect<Payments>> requests = new ArrayList<>();
     private final List<Command<Payments>> incoming = new ArrayList<>();
     private final SplittableRandom random;
@@ -55,6 +68,8 @@ public final class PaymentRun {
     private PaymentRun(long seed) {
         random = new SplittableRandom(seed);
         isStripe = seed % 2 == 0;
+        stripe = new StripeModel(random.split());
+        invariants = new PaymentInvariants(node, stripe);
     }
 
     /** Runs a seed. Even seeds use Stripe, odd ones the sandbox. */
@@ -86,16 +101,82 @@ public final class PaymentRun {
                             random.nextInt(1_000),
                             account));
         }
-        node.commit();
+        sellForTest();
         for (int i = 0; i < STEPS; i++) {
             useShop();
+            useProvider();
             useNetwork();
             runNode();
         }
-        PaymentInvariants invariants = new PaymentInvariants(node, stripe);
+
         invariants.checkLedger();
         settle();
         invariants.checkAll();
+    }
+
+    /** Leaves money of the sandbox in the books, half of the time as format 2 did. */
+    private void sellForTest() {
+        submit(
+                open(
+                        Shop.id("test"),
+                        CARTS,
+                        random.nextBoolean() ? "old" : Psp.SANDBOX.marked("new"),
+                        false));
+        submit(new ProviderCommand.UseCard("token-test", Card.PAYS));
+        node.commit();
+        node.pass(3 * SECOND);
+        submit(new ShopCommand.DeliverOrder(new Order.Id(0, "o20")));
+        node.commit();
+    }
+
+    private void useProvider() {
+        if (isStripe && random.nextInt(8) == 0) {
+            stripe.happen(node.nowNanos());
+        } else if (!isStripe && random.nextInt(3) == 0) {
+            Happening event = HAPPENINGS.get(random.nextInt(HAPPENINGS.size()));
+            boolean isOfRefund =
+                    event == Happening.REFUND_FAILS || event == Happening.REFUND_SUCCEEDS;
+            submit(
+                    new FaultCommand.Simulate(
+                            Shop.id("p" + random.nextInt(CARTS)),
+                            event,
+                            Optional.of("7.77").filter(any -> event == Happening.DASHBOARD_REFUND),
+                            Optional.empty(),
+                            Optional.of("r" + random.nextInt(6)).filter(any -> isOfRefund),
+                            random.nextInt(4) == 0));
+        }
+        if (!stripe.webhooks.isEmpty() && random.nextBoolean()) {
+            StripeModel.Webhook webhook = takeAny(stripe.webhooks);
+            if (random.nextInt(3) > 0) {
+                new Requests<>(node, node.payments)
+                        .webhook(webhook.type(), webhook.object(), Shop.STRIPE.webhookSecret());
+            }
+        }
+    }
+
+    private void payOut(Payout.Id id, String seller, String amount) {
+        int before = node.log().size();
+        submit(new SellerCommand.RequestPayout(id, seller, amount, psp(), false));
+        if (node.log().size() > before + 1) {
+            disputesBefore.put(id, stripe.disputes());
+        }
+    }
+
+    private Psp psp() {
+        return isStripe ? Psp.STRIPE_TEST : Psp.SANDBOX;
+    }
+
+    /** Lets time pass, and checks the transfers that the node releases meanwhile. */
+    private List<Effect<Payments>> pass(long nanos) {
+        node.commit();
+        int before = node.log().size();
+        List<Effect<Payments>> effects = node.pass(nanos);
+        List<Event<?>> events = node.log().subList(before, node.log().size());
+        if (events.size() == 1 && events.get(0) instanceof StripeEvent.TransferRequested released) {
+            invariants.checkRelease(
+                    released.cause().id(), disputesBefore.get(released.cause().id()));
+        }
+        return effects;
     }
 
     private void useShop() {
@@ -107,24 +188,19 @@ public final class PaymentRun {
         int number = random.nextInt(6);
         switch (random.nextInt(20)) {
             case 0 -> submit(new ShopCommand.CancelPayment(id));
-            case 1, 2, 3, 4, 5 -> submit(open(id, cart));
+            case 1, 2, 3, 4, 5 -> submit(open(id, cart, psp().marked("secret"), isStripe));
             case 6, 7, 8, 9, 10, 11 -> pay(id);
             case 12, 13, 14 ->
                     submit(
                             new RefundOrder(
                                     new Refund.Id(0, "r" + number), id.paymentId(), order, amount));
             case 15, 16, 17 -> submit(new ShopCommand.DeliverOrder(new Order.Id(0, order)));
-            default ->
-                    submit(
-                            new SellerCommand.PayOut(
-                                    new Payout.Id(0, "out" + number),
-                                    "s" + seller,
-                                    amount,
-                                    isStripe));
+            default -> payOut(new Payout.Id(0, "out" + number), "s" + seller, amount);
         }
     }
 
-    private ShopCommand.OpenPayment open(Payment.Id id, int cart) {
+    private ShopCommand.OpenPayment open(
+            Payment.Id id, int cart, String secret, boolean isAtStripe) {
         return new ShopCommand.OpenPayment(
                 id,
                 new Payment.Buyer("u1", "https://shop.example/"),
@@ -132,8 +208,8 @@ public final class PaymentRun {
                         new Order.Wanted("o" + cart + 0, "s0", "9.35", "USD"),
                         new Order.Wanted("o" + cart + 1, "s1", "17.99", "USD")),
                 "token-" + id.paymentId(),
-                "secret",
-                isStripe);
+                secret,
+                isAtStripe);
     }
 
     /** A buyer reaches Stripe's page only after the node has stored its address. */
@@ -149,16 +225,11 @@ public final class PaymentRun {
                 .sessions
                 .find(id)
                 .filter(session -> !session.url().isEmpty())
-                .map(session -> stripe.pay(session.sessionId(), node.nowNanos()))
-                .ifPresent(
-                        session ->
-                                incoming.add(
-                                        StripeCommand.NoteSession.ofWebhook(
-                                                id, "checkout.session.completed", session)));
+                .ifPresent(session -> stripe.pay(session.sessionId(), node.nowNanos()));
     }
 
     private void useNetwork() {
-        if (!requests.isEmpty()) {
+        for (int i = 0; i < 3 && !requests.isEmpty(); i++) {
             Effect<Payments> effect = takeAny(requests);
             CallResult lost = CallResult.failed("lost");
             CallResult result = random.nextInt(8) == 0 ? lost : execute(effect);
@@ -180,7 +251,7 @@ public final class PaymentRun {
 
     private CallResult execute(Effect<Payments> effect) {
         if (effect.call() instanceof HttpCall call) {
-            if (isStripe) {
+            if (call.url().startsWith(Shop.STRIPE.url())) {
                 return stripe.serve(call, node.nowNanos());
             }
             incoming.add(notice(call));
@@ -211,7 +282,7 @@ public final class PaymentRun {
         } else if (dice < 60) {
             node.commit();
         } else if (dice < 90) {
-            requests.addAll(node.pass(random.nextLong(2 * SECOND)));
+            requests.addAll(pass(random.nextLong(6 * SECOND)));
         }
     }
 
@@ -224,24 +295,39 @@ public final class PaymentRun {
     /** Ends the faults, and repeats stuck requests as an operator would. */
     private void settle() {
         node.kill();
+        stripe.recover();
         outage();
-        node.commit();
-        for (int round = 0; round < ROUNDS_MAX; round++) {
+        int quiet = 0;
+        for (int round = 0; quiet < 3; round++) {
+            assertTrue(round < ROUNDS_MAX, "the node does not come to rest");
             int before = node.log().size();
-            node.pass(2 * HOUR).forEach(effect -> submit(effect.then().apply(execute(effect))));
+            pass(isStripe ? 7 * HOUR : 200 * HOUR)
+                    .forEach(effect -> submit(effect.then().apply(execute(effect))));
             incoming.forEach(this::submit);
             incoming.clear();
             node.carry();
             node.commit();
-            if (node.log().size() == before) {
+            if (quiet == 1) {
                 repeatStuck();
-                node.commit();
             }
-            if (node.log().size() == before) {
-                return;
-            }
+            List<Event<?>> events = node.log().subList(before, node.log().size());
+            boolean isMidRound =
+                    node.payments
+                            .committed
+                            .stripe
+                            .feeds
+                            .find(new StripeFeed.Id(0, psp()))
+                            .filter(feed -> !feed.round().after().isEmpty())
+                            .isPresent();
+            quiet =
+                    !events.stream().allMatch(PaymentRun::isIdle)
+                            ? 0
+                            : isMidRound ? quiet : quiet + 1;
         }
-        throw new AssertionError("the node does not come to rest");
+    }
+
+    private static boolean isIdle(Event<?> event) {
+        return event instanceof ReportEvent.FeedPageNoted page && page.cause().entries().isEmpty();
     }
 
     private void repeatStuck() {

@@ -1,9 +1,11 @@
 package io.windlass.features.payment;
 
+import io.windlass.base.wire.Hmac;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
@@ -14,8 +16,10 @@ import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.protocol.PageAnswer;
 import io.windlass.kernel.protocol.PageRequest;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +46,7 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
 
         @Override
         public Optional<String> header(String name) {
-            return Optional.empty();
+            return Optional.ofNullable(parameters.get(name));
         }
 
         @Override
@@ -78,6 +82,34 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
                                         : JsonText.of(answer));
     }
 
+    /** Delivers a signed webhook of Stripe, and does not commit. */
+    Answer webhook(String type, Map<String, Object> object, String secret, String... tenant) {
+        long time = partition.nowNanos() / 1_000_000_000L;
+        String mac =
+                HexFormat.of()
+                        .formatHex(
+                                Hmac.of(
+                                        secret.getBytes(StandardCharsets.UTF_8),
+                                        time + "." + type));
+        Visit visit =
+                new Visit(
+                        List.of(tenant),
+                        Map.of("Stripe-Signature", "t=" + time + ",v1=" + mac),
+                        type,
+                        new JsonMembers(Map.of("type", type, "data", Map.of("object", object))),
+                        partition);
+        String path = "/v1/psp/stripe/webhooks" + (tenant.length == 0 ? "" : "/{tenant}");
+        return serve(
+                hosted.feature.pages().stream()
+                        .filter(page -> page.path().equals(path))
+                        .findFirst()
+                        .orElseThrow()
+                        .reader()
+                        .read(visit)
+                        .verb(),
+                visit);
+    }
+
     /** Calls an endpoint with names and values of fields, and commits. */
     public Answer call(String name, Object... fields) {
         Map<String, Object> raw = new HashMap<>();
@@ -105,6 +137,9 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
         if (verb instanceof Verb.Prepare<S> prepare) {
             return then(prepare.reader().read(request), this::prepare);
         }
+        if (verb instanceof Verb.Run<S> run) {
+            return then(run.reader().read(request), plan -> run(plan.begin(1)));
+        }
         if (verb instanceof Verb.Ask<S> ask) {
             return then(ask.reader().read(request), this::ask);
         }
@@ -118,10 +153,33 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
                 : found;
     }
 
+    private Answer run(Plan.Step<S> first) {
+        Plan.Step<S> step = first;
+        while (!(step instanceof Plan.Done<S> done)) {
+            step =
+                    step instanceof Plan.Execute<S> execute
+                            ? execute.then().apply(hosted.submit(execute.intent().command()).get())
+                            : ((Plan.Query<S>) step)
+                                    .then()
+                                    .apply(ask(((Plan.Query<S>) step).asking()));
+        }
+        return done.answer();
+    }
+
     private Answer ask(Verb.Asking<S> asking) {
-        Verb.Inquiry<S> inquiry = (Verb.Inquiry<S>) asking;
-        return ((Finding.Found<S>)
-                        inquiry.question().ask(hosted.committed, partition.committedMoment()))
+        if (asking instanceof Verb.Gathering<S> gathering) {
+            Optional<Answer> answer = Optional.empty();
+            while (answer.isEmpty()) {
+                ask(gathering.question(0));
+                answer = gathering.answer();
+            }
+            return answer.get();
+        }
+        return ask(((Verb.Inquiry<S>) asking).question());
+    }
+
+    private Answer ask(Question<S> question) {
+        return ((Finding.Found<S>) question.ask(hosted.committed, partition.committedMoment()))
                 .answer();
     }
 

@@ -7,6 +7,7 @@ import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.PaymentSettings.Stripe;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.feature.Effect;
@@ -21,10 +22,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A shop with the seller s1, who gives the house a tenth, spoken to through its endpoints. */
 public final class Shop {
-    public static final Stripe STRIPE = new Stripe("http://127.0.0.1:9", "sk_test_1", "whsec_1");
+    public static final Stripe STRIPE =
+            new Stripe("http://127.0.0.1:9", "sk_test_1", "whsec_1", 0, 300);
 
     static final Denomination DOLLAR = dollar();
 
@@ -130,6 +134,32 @@ public final class Shop {
 
     public String page(String name, Map<String, String> fields, String body, String... path) {
         return requests.open(name, List.of(path), fields, body);
+    }
+
+    /** Delivers a webhook of Stripe; with a {@code tenant}, one of its own account. */
+    public String webhook(
+            String type, Map<String, Object> object, String secret, String... tenant) {
+        String answer = JsonText.of(requests.webhook(type, object, secret, tenant));
+        node.commit();
+        return answer;
+    }
+
+    /** Makes something happen to p-1 in the sandbox. */
+    public String simulate(String event, Object... more) {
+        return call(
+                "POST /sandbox/payments/{payment_id}/simulate",
+                Stream.concat(Stream.of("payment_id", "p-1", "event", event), Stream.of(more))
+                        .toArray());
+    }
+
+    /** The webhooks that wait for subscribers, each as its name and its data. */
+    public String announced() {
+        return feature().effects(committed(), node.nowNanos()).stream()
+                .map(Effect::call)
+                .filter(Announcement.class::isInstance)
+                .map(Announcement.class::cast)
+                .map(news -> news.event() + " " + JsonText.of(news.data()))
+                .collect(Collectors.joining("\n"));
     }
 
     public void submit(Command<Payments> command) {

@@ -55,4 +55,30 @@ public record Page<S>(
         /** Parses {@code request}, on the connection's event loop. */
         Reading<S> read(PageRequest request);
     }
+
+    /** Reads a request whose body may be too large to hold, part by part. */
+    public interface PartsReader<S> extends Reader<S> {
+        /** Begins with a request that has no body yet, on the connection's event loop. */
+        Parts<S> open(PageRequest request);
+
+        @Override
+        default Reading<S> read(PageRequest request) {
+            return open(request).next(request.body(), true);
+        }
+    }
+
+    /** The body of one request. Its parts come one after the other, on any thread. */
+    @FunctionalInterface
+    public interface Parts<S> {
+        /**
+         * Parses the next part, on a worker. Its verb runs before another part is read; a refusal,
+         * or the answer to the last part, is the answer to the request.
+         */
+        Reading<S> next(byte[] bytes, boolean isLast);
+
+        /** The memory that it holds between two parts, or needs for one. */
+        default long memoryBytes() {
+            return 0;
+        }
+    }
 }

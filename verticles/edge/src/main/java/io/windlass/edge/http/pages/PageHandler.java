@@ -64,6 +64,18 @@ public record PageHandler<S>(
                                                 Permission.of(feature.access().system(), scope)));
         Optional<Caller> caller = entry.map(HttpGate.Entry::caller);
         int tenant = caller.map(Caller::tenant).orElse(0);
+        if (page.reader() instanceof Page.PartsReader<S> reader
+                && entry.flatMap(HttpGate.Entry::refusal).isEmpty()
+                && BodyCollector.unexpected(request).isEmpty()) {
+            new PageUpload<>(
+                            this,
+                            caller,
+                            reader,
+                            new PageVisit(request, tenant, path, new byte[0], service),
+                            startNanos)
+                    .begin();
+            return;
+        }
         new BodyCollector(
                         request,
                         body,
@@ -110,7 +122,7 @@ public record PageHandler<S>(
                 });
     }
 
-    private void record(PageVisit visit, Optional<Caller> caller, Reply reply, Runnable then) {
+    void record(PageVisit visit, Optional<Caller> caller, Reply reply, Runnable then) {
         if (page.method() != Endpoint.Method.GET
                 && page.scope().equals(Optional.of(Endpoint.Scope.OPERATE))) {
             caller.orElseThrow()
@@ -120,7 +132,7 @@ public record PageHandler<S>(
         }
     }
 
-    private static int send(PageVisit visit, Page.Reading<?> reading, Reply reply) {
+    static int send(PageVisit visit, Page.Reading<?> reading, Reply reply) {
         Optional<PageAnswer> shown = reading.shown().apply(reply.answer());
         if (shown.isEmpty()) {
             return Responder.send(visit.http().response(), reply);

@@ -7,6 +7,7 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.PendingTransfer;
 import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.StripeSession;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.query.Finding;
@@ -16,12 +17,18 @@ import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Lists the work that retries could not finish and an operator must look at. */
 public record ListStuck(@Tenant int tenant) implements Question<Payments> {
     private static final int COUNT_MAX = 1_000;
     private static final int ALL_MAX = 100_000;
+
+    /** A debit takes up to 14 business days. */
+    private static final long DEBIT_NANOS = 30 * 86_400_000_000_000L;
+
+    private static final long PAYOUT_NANOS = 3_600_000_000_000L;
 
     /** The stuck items by kind. */
     public record Stuck(
@@ -113,7 +120,7 @@ public record ListStuck(@Tenant int tenant) implements Question<Payments> {
                         new Stuck(
                                 payments(committed),
                                 refunds(committed),
-                                payouts(committed),
+                                payouts(committed, now),
                                 transfers(committed))));
     }
 
@@ -122,26 +129,60 @@ public record ListStuck(@Tenant int tenant) implements Question<Payments> {
         Stream<Payment> givenUp =
                 committed.paymentsByStatus.between(unknown, 0, Long.MAX_VALUE, COUNT_MAX).stream()
                         .filter(one -> one.retry().isOver());
-        Stream<Payment> cancelled =
+        Stream<Payment> overdue =
                 committed.sessionsByTime.between(0, Retry.NEVER - 1, ALL_MAX).stream()
                         .filter(one -> one.id().tenant() == tenant && one.isOverdue())
-                        .map(one -> committed.payments.find(one.id()).orElseThrow());
-        return Stream.concat(givenUp, cancelled).limit(COUNT_MAX).map(StuckPayment::of).toList();
+                        .flatMap(one -> unlessDebit(committed, one).stream());
+        return Stream.concat(givenUp, overdue).limit(COUNT_MAX).map(StuckPayment::of).toList();
+    }
+
+    /** The payment of a session, unless it is a debit within its usual time. */
+    private static Optional<Payment> unlessDebit(Payments committed, StripeSession session) {
+        Payment payment = committed.payments.find(session.id()).orElseThrow();
+        boolean isUsual =
+                payment.status() == Payment.Status.PROCESSING
+                        && session.retry().nextNanos() - payment.createdAtNanos() <= DEBIT_NANOS;
+        return isUsual ? Optional.empty() : Optional.of(payment);
     }
 
     private List<StuckRefund> refunds(Payments committed) {
-        return committed.refundingByTime.between(Retry.NEVER, Retry.NEVER, ALL_MAX).stream()
-                .filter(one -> one.id().tenant() == tenant)
+        Stream<Refund> givenUp =
+                committed.refundingByTime.between(Retry.NEVER, Retry.NEVER, ALL_MAX).stream()
+                        .filter(one -> one.id().tenant() == tenant)
+                        .map(one -> committed.refunds.find(one.id()).orElseThrow());
+        Stream<Refund> owed =
+                committed.books.unreturned.between(tenant, tenant, ALL_MAX).stream()
+                        .map(one -> committed.refunds.find(one.id()).orElseThrow())
+                        .filter(
+                                one ->
+                                        committed
+                                                        .books
+                                                        .standing(
+                                                                committed
+                                                                        .payments
+                                                                        .find(one.payment())
+                                                                        .orElseThrow())
+                                                        .unallocated()
+                                                > 0);
+        return Stream.concat(givenUp, owed)
                 .limit(COUNT_MAX)
-                .map(one -> committed.refunds.find(one.id()).orElseThrow().shown(committed))
+                .map(one -> one.shown(committed))
                 .map(StuckRefund::of)
                 .toList();
     }
 
-    private List<StuckPayout> payouts(Payments committed) {
-        return committed.transfersByTime.between(Retry.NEVER, Retry.NEVER, ALL_MAX).stream()
-                .map(one -> committed.payouts.find(one.id()).orElseThrow())
-                .filter(one -> one.id().tenant() == tenant && one.isStuck(committed))
+    private List<StuckPayout> payouts(Payments committed, Moment now) {
+        Stream<Payout> givenUp =
+                committed.transfersByTime.between(Retry.NEVER, Retry.NEVER, ALL_MAX).stream()
+                        .map(one -> committed.payouts.find(one.id()).orElseThrow())
+                        .filter(one -> one.isStuck(committed));
+        return Stream.concat(
+                        givenUp,
+                        committed
+                                .payoutsByTime
+                                .between(0, now.timeNanos() - PAYOUT_NANOS, ALL_MAX)
+                                .stream())
+                .filter(one -> one.id().tenant() == tenant)
                 .limit(COUNT_MAX)
                 .map(one -> one.shown(committed))
                 .map(StuckPayout::of)

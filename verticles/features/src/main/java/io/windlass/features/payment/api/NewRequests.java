@@ -1,19 +1,25 @@
 package io.windlass.features.payment.api;
 
+import io.windlass.features.payment.rules.Home;
+import io.windlass.features.payment.rules.ModeCommand;
+import io.windlass.features.payment.rules.ProviderView;
 import io.windlass.features.payment.rules.RiskCommand;
 import io.windlass.features.payment.rules.SellerCommand;
 import io.windlass.features.payment.rules.ShopCommand;
-import io.windlass.features.payment.state.Home;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentCommand;
+import io.windlass.features.payment.state.PaymentDetails;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.Psp;
 import io.windlass.features.payment.state.RiskRules;
 import io.windlass.features.payment.state.Seller;
+import io.windlass.features.payment.state.StripeAccount;
 import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.Labels;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
@@ -22,6 +28,7 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
+import io.windlass.kernel.record.Tenant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -29,6 +36,11 @@ import java.util.function.BiFunction;
 /** Endpoints that complete a request with currencies, settings or secrets. */
 final class NewRequests {
     private static final int PERCENT = 100;
+
+    private static final RecordRequest<NewSeller> SELLER =
+            RecordRequest.of(NewSeller.class, Endpoint.Method.PUT, PaymentEndpoints.SELLER);
+    private static final RecordRequest<NewAccount> ACCOUNT =
+            RecordRequest.of(NewAccount.class, Endpoint.Method.PUT, PaymentEndpoints.STRIPE);
 
     private NewRequests() {}
 
@@ -39,28 +51,38 @@ final class NewRequests {
             @Property(value = "The currency of all orders; it cannot change.", example = "USD")
                     String currency,
             @Property(
-                            value = "The fee on delivered orders, in percent.",
+                            value = "The fee on delivered orders, in percent; 0 for a new seller.",
                             example = "2.5",
-                            pattern = "^[0-9]{1,2}([.][0-9]{1,2})?$",
-                            defaultValue = "0")
-                    String feePercent,
+                            pattern = "^[0-9]{1,2}([.][0-9]{1,2})?$")
+                    Optional<String> feePercent,
             @Property(
                             value = "The connected account at Stripe that gets payouts.",
                             example = "acct_1",
                             max = 100,
                             pattern = "^acct_[A-Za-z0-9]+$")
                     Optional<String> stripeAccount) {
-        Read<SellerCommand.PutSeller> command(Request request) {
-            String account = stripeAccount.orElse("");
+        Read<SellerCommand> command(Request request, PaymentSettings settings) {
+            boolean keepsFee = !names(SELLER, request, "fee_percent");
+            boolean keepsAccount = !names(SELLER, request, "stripe_account");
             return Denomination.of(request, "currency", currency)
                     .then(
-                            money ->
-                                    Read.good(
-                                            new SellerCommand.PutSeller(
-                                                    id, name, money, fee(), account)));
+                            money -> {
+                                SellerCommand.PutSeller put =
+                                        new SellerCommand.PutSeller(
+                                                id,
+                                                name,
+                                                money,
+                                                fee(feePercent.orElse("0")),
+                                                stripeAccount.orElse(""));
+                                return Read.good(
+                                        settings.isUpgraded().getAsBoolean()
+                                                ? new SellerCommand.ChangeSeller(
+                                                        put, keepsFee, keepsAccount)
+                                                : put);
+                            });
         }
 
-        private int fee() {
+        private static int fee(String feePercent) {
             int point = feePercent.indexOf('.');
             String whole = point < 0 ? feePercent : feePercent.substring(0, point);
             String rest = point < 0 ? "" : feePercent.substring(point + 1);
@@ -73,23 +95,124 @@ final class NewRequests {
     record NewPayment(
             Payment.Id id,
             Payment.Buyer buyer,
-            @Property(value = "The orders to pay.", max = Payment.ORDERS_MAX)
-                    List<Order.Wanted> orders) {}
+            @Property(value = "The orders to pay.", max = Payment.ORDERS_MAX) List<NewOrder> orders,
+            @Property(
+                            value = "The purchase in words.",
+                            example = "Two books",
+                            min = 1,
+                            max = PaymentDetails.DESCRIPTION_MAX)
+                    Optional<String> description,
+            @Property(
+                            value = "Your own strings.",
+                            example = "{\"cart\":\"c-1\"}",
+                            type = Labels.LabelsType.class)
+                    Optional<Labels> metadata,
+            @Property(
+                            value = "The URL for a buyer who goes back without paying.",
+                            example = "https://shop.example/cart",
+                            max = PaymentSettings.URL_CHARS_MAX,
+                            pattern = PaymentSettings.URL_PATTERN)
+                    Optional<String> cancelUrl) {
+        ShopCommand command(PaymentSettings.Ticket ticket) {
+            ShopCommand.OpenPayment opening =
+                    new ShopCommand.OpenPayment(
+                            id,
+                            buyer,
+                            orders.stream().map(NewOrder::wanted).toList(),
+                            ticket.token(),
+                            ticket.secret(),
+                            ticket.isStripe());
+            boolean areDescribed = orders.stream().anyMatch(order -> order.description.isPresent());
+            PaymentDetails details =
+                    new PaymentDetails(
+                            id,
+                            description.orElse(""),
+                            metadata.orElse(Labels.NONE),
+                            cancelUrl.orElse(""),
+                            areDescribed
+                                    ? orders.stream()
+                                            .map(order -> order.description.orElse(""))
+                                            .toList()
+                                    : List.of());
+            return details.equals(PaymentDetails.none(id))
+                    ? opening
+                    : new ShopCommand.DescribePayment(opening, details);
+        }
+    }
+
+    /** An order in a request. */
+    record NewOrder(
+            Order.Wanted wanted,
+            @Property(
+                            value = "The goods in words, for the buyer's page.",
+                            example = "A book",
+                            min = 1,
+                            max = PaymentDetails.DESCRIPTION_MAX)
+                    Optional<String> description) {}
+
+    /** A request to set a tenant's own account at Stripe. */
+    record NewAccount(
+            @Tenant int tenant,
+            @Property(
+                            value = "The secret or restricted API key.",
+                            example = "sk_test_1",
+                            max = 250,
+                            pattern = "^[rs]k_(test|live)_[A-Za-z0-9_]+$")
+                    String secretKey,
+            @Property(
+                            value = "The secret that signs the account's webhooks.",
+                            example = "whsec_1",
+                            max = 250,
+                            pattern = "^whsec_[A-Za-z0-9_+/=]+$")
+                    Optional<String> webhookSecret) {}
 
     /** A request to pay a seller. */
     record NewPayout(
             Payout.Id id,
             @Property(value = "The seller.", example = "s1", code = "invalid-id") String sellerId,
             @Property(value = "The amount.", example = "29.25", type = AmountType.class)
-                    String amount) {}
+                    String amount,
+            @Property(value = "Whether you have paid the seller yourself.", defaultValue = "false")
+                    boolean manual) {
+        SellerCommand command(PaymentSettings settings) {
+            return settings.isUpgraded().getAsBoolean() || manual || settings.psp() == Psp.NONE
+                    ? new SellerCommand.RequestPayout(id, sellerId, amount, settings.psp(), manual)
+                    : new SellerCommand.PayOut(id, sellerId, amount, settings.stripe().isUsed());
+        }
+    }
 
-    static Endpoint<Payments> putSeller(String path) {
+    /** Whether a request has a member, if only as {@code null}. */
+    private static boolean names(RecordRequest<?> form, Request request, String name) {
+        return form.fields().stream()
+                .anyMatch(field -> field.name().equals(name) && request.find(field).isPresent());
+    }
+
+    static Endpoint<Payments> putStripeAccount(String path) {
+        return submits(
+                RecordEndpoint.put(
+                        729,
+                        path,
+                        Endpoint.Scope.OPERATE,
+                        "Sets the tenant's own account at Stripe"),
+                ACCOUNT,
+                ProviderView.class,
+                (made, request) ->
+                        Read.good(
+                                new ModeCommand.PutStripeAccount(
+                                        new StripeAccount(
+                                                made.tenant,
+                                                made.secretKey,
+                                                made.webhookSecret.orElse("")),
+                                        !names(ACCOUNT, request, "webhook_secret"))));
+    }
+
+    static Endpoint<Payments> putSeller(String path, PaymentSettings settings) {
         return submits(
                 RecordEndpoint.put(
                         701, path, Endpoint.Scope.OPERATE, "Creates or updates a seller"),
-                NewSeller.class,
+                SELLER,
                 Seller.Shown.class,
-                NewSeller::command);
+                (made, request) -> made.command(request, settings));
     }
 
     static Endpoint<Payments> openPayment(String path, PaymentSettings settings) {
@@ -101,30 +224,17 @@ final class NewRequests {
                         "Creates a payment for one or more orders"),
                 NewPayment.class,
                 Payment.Shown.class,
-                (made, request) -> {
-                    PaymentSettings.Ticket ticket = settings.ticket(request.tenant());
-                    return Read.good(
-                            new ShopCommand.OpenPayment(
-                                    made.id,
-                                    made.buyer,
-                                    made.orders,
-                                    ticket.token(),
-                                    ticket.secret(),
-                                    ticket.isStripe()));
-                });
+                (made, request) -> Read.good(made.command(settings.ticket(request.tenant()))));
     }
 
     static Endpoint<Payments> payOut(String path, PaymentSettings settings) {
-        boolean isStripe = settings.stripe().isUsed();
+
         return submits(
                 RecordEndpoint.post(
                         711, path, Endpoint.Scope.OPERATE, "Creates a payout to a seller"),
                 NewPayout.class,
                 Payout.Shown.class,
-                (made, request) ->
-                        Read.good(
-                                new SellerCommand.PayOut(
-                                        made.id, made.sellerId, made.amount, isStripe)));
+                (made, request) -> Read.good(made.command(settings)));
     }
 
     static Endpoint<Payments> putRiskRules(String path) {
@@ -140,7 +250,14 @@ final class NewRequests {
             Class<F> fields,
             Class<? extends Record> answer,
             BiFunction<F, Request, Read<? extends PaymentCommand>> command) {
-        RecordRequest<F> form = RecordRequest.of(fields, head.method(), head.path());
+        return submits(head, RecordRequest.of(fields, head.method(), head.path()), answer, command);
+    }
+
+    private static <F extends Record> Endpoint<Payments> submits(
+            RecordEndpoint head,
+            RecordRequest<F> form,
+            Class<? extends Record> answer,
+            BiFunction<F, Request, Read<? extends PaymentCommand>> command) {
         Verb.Reader<Verb.Intent<Payments>> reader =
                 request ->
                         command.apply(form.read(request), request)

@@ -9,18 +9,23 @@ import static io.windlass.kernel.record.RecordEndpoint.post;
 import io.windlass.features.payment.reconciliation.BookQuestion;
 import io.windlass.features.payment.reconciliation.LedgerAudit;
 import io.windlass.features.payment.reconciliation.RunCommand;
-import io.windlass.features.payment.rules.ListPayments;
+import io.windlass.features.payment.rules.Home;
+import io.windlass.features.payment.rules.ModeCommand;
 import io.windlass.features.payment.rules.PaymentQuestion;
 import io.windlass.features.payment.rules.PaymentWatcher;
+import io.windlass.features.payment.rules.ProviderView;
 import io.windlass.features.payment.rules.RefundOrder;
 import io.windlass.features.payment.rules.ShopCommand;
 import io.windlass.features.payment.rules.ShopEvent;
+import io.windlass.features.payment.sandbox.FaultCommand;
+import io.windlass.features.payment.sandbox.PaymentPages;
 import io.windlass.features.payment.sandbox.ProviderCommand;
-import io.windlass.features.payment.state.Home;
+import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.Psp;
 import io.windlass.features.payment.state.Reconciliation;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.RiskRules;
@@ -28,14 +33,19 @@ import io.windlass.features.payment.state.Seller;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.record.RecordEndpoint;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The endpoints of payments. */
 public final class PaymentEndpoints {
     private static final String PAYMENTS = "/v1/payments";
     private static final String PAYMENT = PAYMENTS + "/{payment_id}";
-    private static final String SELLER = "/v1/sellers/{seller_id}";
+    static final String STRIPE = "/v1/psp/stripe";
+    static final String SELLER = "/v1/sellers/{seller_id}";
     private static final String PAYOUTS = "/v1/payouts";
     private static final String RISK = "/v1/risk/rules";
     private static final String RECONCILIATIONS = "/v1/reconciliations";
@@ -74,14 +84,16 @@ public final class PaymentEndpoints {
                                     WRITE,
                                     "Marks an order as delivered, which makes it payable")
                             .submits(ShopCommand.DeliverOrder.class, ShopEvent.Delivery.class),
-                    post(
-                                    713,
-                                    "/sandbox/payments/{payment_id}/pay",
-                                    WRITE,
-                                    "Simulates the buyer's payment in the sandbox")
-                            .submits(ProviderCommand.PayForTest.class, Payment.Shown.class),
-                    get(715, PAYMENTS, READ, "Lists payments, newest first")
-                            .asks(ListPayments.class, ListPayments.PaymentList.class),
+                    get(727, "/v1/disputes/{dispute_id}", READ, "Shows a dispute")
+                            .asks(PaymentQuestion.ShowDispute.class, Dispute.Shown.class),
+                    get(728, "/v1/psp", READ, "Shows the payment provider and its mode")
+                            .asks(PaymentQuestion.ShowProvider.class, ProviderView.class),
+                    RecordEndpoint.delete(
+                                    730,
+                                    STRIPE,
+                                    OPERATE,
+                                    "Returns the tenant to the node's provider")
+                            .submits(ModeCommand.RemoveStripeAccount.class, ProviderView.class),
                     get(716, "/v1/refunds/{refund_id}", READ, "Shows a refund")
                             .asks(PaymentQuestion.ShowRefund.class, Refund.Shown.class),
                     get(718, RISK, OPERATE, "Shows the risk rules")
@@ -102,6 +114,25 @@ public final class PaymentEndpoints {
                     get(712, PAYOUTS + "/{payout_id}", READ, "Shows a payout")
                             .asks(PaymentQuestion.ShowPayout.class, Payout.Shown.class));
 
+    private static final List<Endpoint<Payments>> SANDBOX =
+            List.of(
+                    post(
+                                    713,
+                                    "/sandbox/payments/{payment_id}/pay",
+                                    WRITE,
+                                    "Simulates the buyer's payment in the sandbox")
+                            .submits(ProviderCommand.PayForTest.class, Payment.Shown.class),
+                    post(
+                                    731,
+                                    "/sandbox/payments/{payment_id}/simulate",
+                                    WRITE,
+                                    "Simulates a debit, a dispute or a fault in the sandbox")
+                            .submits(FaultCommand.Simulate.class, Payment.Shown.class));
+
+    /** The member that the header Idempotency-Key supplies or repeats, by endpoint. */
+    private static final Map<Integer, String> IDS =
+            Map.of(704, "payment_id", 707, "refund_id", 711, "payout_id");
+
     private PaymentEndpoints() {}
 
     /** All endpoints, routed to the partition of the tenant's payments. */
@@ -109,14 +140,23 @@ public final class PaymentEndpoints {
         Stream<Endpoint<Payments>> asked =
                 Stream.concat(
                         Stream.of(
-                                NewRequests.putSeller(SELLER),
+                                NewRequests.putSeller(SELLER, settings),
+                                NewRequests.putStripeAccount(STRIPE),
                                 NewRequests.payOut(PAYOUTS, settings),
                                 NewRequests.putRiskRules(RISK),
                                 NewRequests.openPayment(PAYMENTS, settings)),
                         RECORDS.stream());
-        return Stream.concat(
+        return Stream.of(
                         asked.map(PaymentEndpoints::home),
+                        SANDBOX.stream()
+                                .map(
+                                        one ->
+                                                settings.psp() == Psp.SANDBOX
+                                                        ? home(one)
+                                                        : with(one, PaymentPages.off())),
+                        ListEndpoints.ALL.stream(),
                         Stream.of(PaymentWatcher.endpoint(PAYMENT + "/live"), LedgerAudit.ENDPOINT))
+                .flatMap(endpoints -> endpoints)
                 .toList();
     }
 
@@ -135,6 +175,16 @@ public final class PaymentEndpoints {
                                                                         request.tenant(),
                                                                         read.command())))
                         : Home.asks((Verb.Ask<Payments>) endpoint.verb());
+        return with(endpoint, verb);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Endpoint<Payments> with(Endpoint<Payments> endpoint, Verb<Payments> verb) {
+        Optional<Field<String>> id =
+                endpoint.fields().stream()
+                        .filter(field -> field.name().equals(IDS.get(endpoint.number())))
+                        .findFirst()
+                        .map(field -> (Field<String>) field);
         return new Endpoint<>(
                 endpoint.number(),
                 endpoint.method(),
@@ -142,7 +192,7 @@ public final class PaymentEndpoints {
                 endpoint.access(),
                 endpoint.summary(),
                 endpoint.fields(),
-                endpoint.id(),
+                id,
                 verb);
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.reconciliation;
 
+import io.windlass.features.payment.rules.ShopCommand;
 import io.windlass.features.payment.state.Correction;
 import io.windlass.features.payment.state.Mismatch;
 import io.windlass.features.payment.state.PaymentCommand;
@@ -66,7 +67,15 @@ public sealed interface BookCommand extends PaymentCommand {
 
         /** A payment that our book lacks is taken first; only the rest is a difference. */
         private Outcome<Payments> correct(Payments state, Mismatch mismatch) {
-            BookEvent corrected = new BookEvent.Corrected(this);
+            boolean changesPayment =
+                    state.books.isOpen(id.tenant()) && mismatch.kind() != Mismatch.Kind.LEDGER;
+            if (changesPayment && Math.abs(mismatch.difference()) > ShopCommand.AMOUNT_MAX) {
+                return Outcome.refused(PaymentRejection.AMOUNT_TOO_LARGE);
+            }
+            BookEvent corrected =
+                    changesPayment
+                            ? new BookEvent.EntryCorrected(this)
+                            : new BookEvent.Corrected(this);
             return Correction.unbookedPayment(state, mismatch).isPresent()
                     ? new Outcome.Logged<>(List.of(new BookEvent.ChargeReported(this), corrected))
                     : Outcome.logged(corrected);

@@ -1,5 +1,7 @@
 package io.windlass.features.payment.reconciliation;
 
+import io.windlass.features.payment.state.Accounts;
+import io.windlass.features.payment.state.Adjustments;
 import io.windlass.features.payment.state.Correction;
 import io.windlass.features.payment.state.Income;
 import io.windlass.features.payment.state.Ledger;
@@ -7,6 +9,8 @@ import io.windlass.features.payment.state.Mismatch;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Psp;
+import io.windlass.features.payment.state.Purpose;
 import io.windlass.features.payment.state.Reconciliation;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.kernel.answer.Answer;
@@ -62,7 +66,11 @@ public sealed interface BookEvent extends PaymentEvent {
             } else {
                 String code = mismatch.money().code();
                 state.ledger
-                        .entry(cause.id().tenant(), mismatch.money(), moment)
+                        .entry(
+                                new Accounts(cause.id().tenant(), Psp.NONE, false),
+                                mismatch.money(),
+                                Purpose.of("correction"),
+                                moment)
                         .move(
                                 Ledger.PROVIDER + code,
                                 Ledger.DIFFERENCES + code,
@@ -103,6 +111,23 @@ public sealed interface BookEvent extends PaymentEvent {
             Mismatch mismatch = cause.close(state);
             if (Correction.unbookedPayment(state, mismatch).isEmpty()) {
                 Correction.book(state, mismatch, moment);
+            }
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.done(cause.resolution());
+        }
+    }
+
+    /** A mismatch was corrected in its payment, or in the differences if it has none. */
+    @Message(value = 0x07B1, format = 3)
+    record EntryCorrected(BookCommand.Resolve cause) implements BookEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Mismatch mismatch = cause.close(state);
+            if (Correction.unbookedPayment(state, mismatch).isEmpty()) {
+                new Adjustments(state, moment).correct(mismatch);
             }
         }
 

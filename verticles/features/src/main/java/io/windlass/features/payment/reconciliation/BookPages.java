@@ -1,7 +1,7 @@
 package io.windlass.features.payment.reconciliation;
 
+import io.windlass.features.payment.rules.Home;
 import io.windlass.features.payment.sandbox.PaymentPages;
-import io.windlass.features.payment.state.Home;
 import io.windlass.features.payment.state.Mismatch;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
@@ -9,6 +9,7 @@ import io.windlass.features.payment.state.Reconciliation;
 import io.windlass.features.payment.state.UtcDay;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.effect.JsonText;
 import io.windlass.kernel.endpoint.Endpoint.Method;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
@@ -32,6 +33,8 @@ public final class BookPages {
     private static final String DATE = "date";
     private static final String ERRORS = "errors";
 
+    private static final String PSP = "psp";
+
     private BookPages() {}
 
     public static List<Page<Payments>> all(PaymentSettings settings) {
@@ -53,9 +56,9 @@ public final class BookPages {
                                 "Reconciles a settlement file with the payments",
                                 CSV,
                                 PaymentPages.JSON,
-                                List.of(DATE, "psp")),
+                                FileOptions.NAMES),
                         Optional.of(Scope.OPERATE),
-                        request -> reconcile(request, settings)),
+                        (Page.PartsReader<Payments>) request -> reconcile(request, settings)),
                 new Page<>(
                         Method.GET,
                         "/v1/reconciliations/{reconciliation_id}/mismatches",
@@ -93,7 +96,8 @@ public final class BookPages {
     private static Page.Reading<Payments> settlements(PageRequest request) {
         int tenant = request.tenant();
         Read<Verb.Inquiry<Payments>> inquiry =
-                day(request)
+                known(request.parameters().keySet(), List.of(DATE, ERRORS))
+                        .then(any -> day(request))
                         .then(
                                 day ->
                                         Read.good(
@@ -119,14 +123,47 @@ public final class BookPages {
         return Optional.of(new PageAnswer(200, "text/csv; charset=utf-8", Map.of(), csv));
     }
 
-    private static Page.Reading<Payments> reconcile(PageRequest request, PaymentSettings settings) {
-        return new Page.Reading<>(
-                new Verb.Prepare<>(
-                        RecordEndpoint.result(Reconciliation.Shown.class),
-                        ignored ->
-                                day(request)
-                                        .then(day -> Upload.preparation(request, day, settings))),
-                answer -> Optional.empty());
+    private static Page.Parts<Payments> reconcile(PageRequest request, PaymentSettings settings) {
+        Map<String, String> parameters = request.parameters();
+        Optional<String> psp = Optional.ofNullable(parameters.get(PSP));
+        Read<Upload> upload =
+                known(parameters.keySet(), FileOptions.NAMES)
+                        .then(
+                                any ->
+                                        psp.orElse(Upload.SANDBOX)
+                                                        .matches(
+                                                                Upload.SANDBOX
+                                                                        + "|"
+                                                                        + Upload.STRIPE)
+                                                ? day(request)
+                                                : Read.bad(
+                                                        FieldType.INVALID_FIELD,
+                                                        PSP,
+                                                        "psp must be sandbox or stripe"))
+                        .then(
+                                day ->
+                                        FileOptions.of(parameters)
+                                                .then(
+                                                        options ->
+                                                                Read.good(
+                                                                        new Upload(
+                                                                                request, day, psp,
+                                                                                options,
+                                                                                settings))));
+        return upload instanceof Read.Bad<Upload> bad
+                ? (bytes, isLast) -> Upload.reading(new Read.Bad<>(bad.why()))
+                : ((Read.Good<Upload>) upload).value();
+    }
+
+    /** Refuses the first name that a request does not have. A page token may be in any query. */
+    private static Read<Boolean> known(Iterable<String> names, List<String> known) {
+        for (String name : names) {
+            if (!known.contains(name) && !name.equals("access_token")) {
+                return Read.bad(
+                        "unknown-field", Malformed.escaped(name), "this request has no such field");
+            }
+        }
+        return Read.good(true);
     }
 
     private static Page.Reading<Payments> mismatches(PageRequest request) {
@@ -146,7 +183,11 @@ public final class BookPages {
         return new Page.Reading<>(
                 new Verb.Submit<>(
                         RecordEndpoint.result(BookEvent.Resolution.class),
-                        ignored -> resolution(request)),
+                        ignored ->
+                                known(
+                                                request.members().values().keySet(),
+                                                List.of("action", "reason"))
+                                        .then(any -> resolution(request))),
                 answer -> Optional.empty());
     }
 

@@ -1,120 +1,229 @@
 package io.windlass.features.payment.reconciliation;
 
+import io.windlass.features.payment.state.Adjustments;
+import io.windlass.features.payment.state.BookEntry;
 import io.windlass.features.payment.state.Mismatch;
 import io.windlass.features.payment.state.Mismatch.Kind;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Reconciliation;
-import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.SettlementItem;
+import io.windlass.features.payment.state.UtcDay;
+import io.windlass.features.wallet.orders.Denomination;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Compares entries of the provider with the committed book. Used once, on the partition's loop. */
+/**
+ * Compares entries of the provider with the committed book, in short steps on the partition's loop.
+ * An entry that agrees leaves only its hash behind. Used once.
+ */
 final class Comparison {
     /** The most mismatches with the provider that a reconciliation stores. */
     private static final int KEPT_MAX = 300;
 
-    private final Payments committed;
+    /** The most entries that wait for further lines; beyond them a doubtful line is a mismatch. */
+    private static final int WAITING_MAX = 10_000;
+
+    private static final int WAITING_BYTES = 600;
+
     private final int tenant;
-    private final Map<SettlementItem.Id, List<SettlementItem>> succeeded = new LinkedHashMap<>();
-    private final Map<SettlementItem.Id, SettlementItem> failed = new HashMap<>();
-    private final List<Mismatch> mismatches = new ArrayList<>();
+    private final boolean isStripe;
+    private final UtcDay day;
+    private final SeenEntries seen = new SeenEntries();
+    private final Map<SettlementItem.Id, Tally> doubtful = new LinkedHashMap<>();
+
+    /** Our entries that have only failed attempts so far. */
+    private final Map<SettlementItem.Id, SettlementItem> failed = new LinkedHashMap<>();
+
+    private final List<Mismatch> kept = new ArrayList<>();
     private int lines;
     private int unmatched;
+    private int mismatches;
 
-    Comparison(Payments committed, int tenant) {
-        this.committed = committed;
-        this.tenant = tenant;
-    }
+    /** The lines of one entry. */
+    private static final class Tally {
+        private final SettlementItem entry;
+        private final boolean hasAgreed;
+        private Optional<SettlementItem> first = Optional.empty();
+        private SettlementItem last;
+        private int standing;
+        private long surplus;
 
-    /** Adds an entry of the provider. A failed attempt beside a successful one is no duplicate. */
-    void add(SettlementItem theirs, boolean isFailed) {
-        lines++;
-        List<SettlementItem> same = succeeded.computeIfAbsent(theirs.id(), id -> new ArrayList<>());
-        if (isFailed) {
-            failed.put(theirs.id(), theirs);
-        } else {
-            same.add(theirs);
+        /** Begins with a line; {@code hasAgreed} if an earlier one agreed with our book. */
+        Tally(SettlementItem entry, boolean hasAgreed) {
+            this.entry = entry;
+            this.last = entry;
+            this.hasAgreed = hasAgreed;
+            this.standing = hasAgreed ? 1 : 0;
         }
-    }
 
-    /**
-     * Finds the mismatches.
-     *
-     * @param book our entries of the same span of time
-     * @param isStripe the provider; our entries with the other one are not missing
-     */
-    void finish(List<SettlementItem> book, boolean isStripe) {
-        succeeded.forEach(this::compare);
-        for (SettlementItem ours : book) {
-            if (!succeeded.containsKey(ours.id()) && isAtStripe(ours) == isStripe) {
-                report(Kind.MISSING_THERE, ours, ours.words(), "", -ours.signed());
+        void add(SettlementItem line, boolean isReversal) {
+            standing += isReversal ? -1 : 1;
+            if (!isReversal && !hasAgreed && first.isEmpty()) {
+                first = Optional.of(line);
+            } else {
+                surplus += isReversal ? -line.signed() : line.signed();
+                last = line;
             }
         }
     }
 
+    /** Compares with our entries at Stripe, or with those at the sandbox. */
+    Comparison(int tenant, boolean isStripe, UtcDay day) {
+        this.tenant = tenant;
+        this.isStripe = isStripe;
+        this.day = day;
+    }
+
+    /** Adds a line of the provider. A failed attempt beside a successful one is no duplicate. */
+    void add(Payments committed, SettlementItem theirs, SettlementColumns.Verdict verdict) {
+        lines++;
+        SettlementItem.Id id = theirs.id();
+        if (verdict == SettlementColumns.Verdict.FAILED) {
+            if (!seen.contains(id) && booked(committed, theirs, Long.MAX_VALUE) != 0) {
+                waitOrCount(failed, id, () -> theirs);
+            }
+            return;
+        }
+        failed.remove(id);
+        boolean isFirst = seen.add(id);
+        boolean isReversal = verdict == SettlementColumns.Verdict.REVERSAL;
+        if (isReversal || !isFirst || !agrees(committed, theirs)) {
+            waitOrCount(doubtful, id, () -> new Tally(theirs, !isFirst))
+                    .ifPresent(tally -> tally.add(theirs, isReversal));
+        }
+    }
+
+    private <T> Optional<T> waitOrCount(
+            Map<SettlementItem.Id, T> waiting, SettlementItem.Id id, Supplier<T> first) {
+        if (waiting.size() < WAITING_MAX || waiting.containsKey(id)) {
+            return Optional.of(waiting.computeIfAbsent(id, absent -> first.get()));
+        }
+        unmatched++;
+        mismatches++;
+        return Optional.empty();
+    }
+
+    /**
+     * Judges up to {@code count} entries that have waited for the last line; false if none is left.
+     */
+    boolean judge(Payments committed, int count) {
+        for (int i = 0; i < count && !(doubtful.isEmpty() && failed.isEmpty()); i++) {
+            if (doubtful.isEmpty()) {
+                SettlementItem theirs = failed.remove(failed.keySet().iterator().next());
+                seen.add(theirs.id());
+                judgeFailure(committed, theirs);
+            } else {
+                judge(committed, doubtful.remove(doubtful.keySet().iterator().next()));
+            }
+        }
+        return !(doubtful.isEmpty() && failed.isEmpty());
+    }
+
+    /** Reports those of our entries that no line has named. Call it after {@link #judge}. */
+    void findMissing(Payments committed, List<SettlementItem> book) {
+        for (SettlementItem ours : book) {
+            if (!seen.contains(ours.id())) {
+                BookEntry entry = ours(committed, ours);
+                long booked = booked(committed, ours, Long.MAX_VALUE);
+                if (entry.item().isPresent() && !entry.isPending() && booked != 0) {
+                    report(
+                            Kind.MISSING_THERE,
+                            ours,
+                            words(ours.money(), booked),
+                            "",
+                            -ours.signed());
+                }
+            }
+        }
+    }
+
+    boolean isStripe() {
+        return isStripe;
+    }
+
     Reconciliation.Counts counts() {
-        return new Reconciliation.Counts(lines, lines - unmatched, mismatches.size());
+        return new Reconciliation.Counts(lines, lines - unmatched, mismatches);
     }
 
     /** The mismatches to store, if the reconciliation has found {@code earlier} ones before. */
     List<Mismatch> kept(int earlier) {
-        return mismatches.stream().limit(Math.max(0, KEPT_MAX - earlier)).toList();
+        return kept.stream().limit(Math.max(0, KEPT_MAX - earlier)).toList();
     }
 
-    private void compare(SettlementItem.Id id, List<SettlementItem> theirs) {
-        int before = mismatches.size();
-        Optional<SettlementItem> ours = committed.ours.find(id);
-        if (theirs.isEmpty()) {
-            ours.ifPresent(
-                    one ->
-                            report(
-                                    Kind.STATUS,
-                                    one,
-                                    one.words(),
-                                    failed.get(id).words() + Mismatch.FAILED,
-                                    -one.signed()));
-        } else {
-            ours.ifPresentOrElse(
-                    one -> compareAmounts(one, theirs.get(0)), () -> reportUnbooked(theirs.get(0)));
+    long memoryBytes() {
+        return seen.memoryBytes() + (long) WAITING_BYTES * (doubtful.size() + failed.size());
+    }
+
+    private void judge(Payments committed, Tally tally) {
+        if (tally.standing <= 0) {
+            judgeFailure(committed, tally.entry);
+            return;
         }
-        unmatched += mismatches.size() - before;
-        if (theirs.size() > 1) {
-            SettlementItem second = theirs.get(1);
-            long surplus = theirs.stream().skip(1).mapToLong(SettlementItem::signed).sum();
+        tally.first
+                .filter(theirs -> !agrees(committed, theirs))
+                .ifPresent(theirs -> reportDifference(committed, theirs));
+        if (tally.standing > 1) {
             report(
                     Kind.DUPLICATE,
-                    second,
+                    tally.last,
                     "",
-                    second.words() + ", " + theirs.size() + " lines",
-                    surplus);
-            unmatched += theirs.size() - 1;
+                    tally.last.words() + ", " + tally.standing + " lines",
+                    tally.surplus);
+            unmatched += tally.standing - 1;
         }
     }
 
-    private void compareAmounts(SettlementItem ours, SettlementItem theirs) {
-        if (ours.amount() != theirs.amount() || !ours.money().equals(theirs.money())) {
+    private void judgeFailure(Payments committed, SettlementItem theirs) {
+        SettlementItem ours = ours(committed, theirs).item().orElse(theirs);
+        long booked = booked(committed, ours, Long.MAX_VALUE);
+        if (booked != 0) {
+            report(
+                    Kind.STATUS,
+                    ours,
+                    words(ours.money(), booked),
+                    theirs.words() + Mismatch.FAILED,
+                    -ours.signed());
+            unmatched++;
+        }
+    }
+
+    /** An entry that the provider took back on a later day still belongs in the file of its own. */
+    private boolean agrees(Payments committed, SettlementItem theirs) {
+        BookEntry ours = ours(committed, theirs);
+        long booked =
+                ours.signedAt(day.lastNanos())
+                        + Adjustments.total(committed, theirs.id(), theirs.money());
+        return booked != 0
+                && booked == theirs.signed()
+                && ours.item().map(item -> item.money().equals(theirs.money())).orElse(true);
+    }
+
+    private void reportDifference(Payments committed, SettlementItem theirs) {
+        BookEntry ours = ours(committed, theirs);
+        unmatched++;
+        if (ours.signedAt(day.lastNanos()) != 0) {
+            SettlementItem item = ours.item().orElseThrow();
             report(
                     Kind.AMOUNT,
                     theirs,
-                    ours.words(),
+                    words(item.money(), booked(committed, item, day.lastNanos())),
                     theirs.words(),
-                    theirs.signed() - ours.signed());
+                    theirs.signed() - item.signed());
+            return;
         }
-    }
-
-    private void reportUnbooked(SettlementItem theirs) {
-        Optional<String> status =
-                committed
-                        .payments
-                        .find(new Payment.Id(tenant, theirs.reference()))
+        Optional<Payment> unbooked =
+                ours.payment()
                         .filter(payment -> theirs.kind() == SettlementItem.Kind.CHARGE)
-                        .map(payment -> payment.status().word());
+                        .filter(payment -> payment.id().paymentId().equals(theirs.reference()));
+        Optional<String> status =
+                ours.item()
+                        .map(item -> "FAILED")
+                        .or(() -> unbooked.map(payment -> payment.status().word()));
         report(
                 status.isPresent() ? Kind.STATUS : Kind.MISSING_HERE,
                 theirs,
@@ -123,20 +232,27 @@ final class Comparison {
                 theirs.signed());
     }
 
-    private boolean isAtStripe(SettlementItem ours) {
-        return committed.sessions.contains(
-                ours.kind() == SettlementItem.Kind.CHARGE
-                        ? new Payment.Id(tenant, ours.reference())
-                        : committed
-                                .refunds
-                                .find(new Refund.Id(tenant, ours.reference()))
-                                .orElseThrow()
-                                .payment());
+    private BookEntry ours(Payments committed, SettlementItem entry) {
+        return BookEntry.of(committed, tenant, entry.kind(), entry.reference(), isStripe);
+    }
+
+    /** The signed amount that our book had for an entry at {@code nanos}, with its corrections. */
+    private long booked(Payments committed, SettlementItem entry, long nanos) {
+        return ours(committed, entry).signedAt(nanos)
+                + Adjustments.total(committed, entry.id(), entry.money());
+    }
+
+    private static String words(Denomination money, long signed) {
+        return money.format(signed) + " " + money.code();
     }
 
     private void report(
             Kind kind, SettlementItem entry, String ours, String theirs, long difference) {
-        mismatches.add(
-                Mismatch.found(kind, entry.reference(), ours, theirs, difference, entry.money()));
+        mismatches++;
+        if (kept.size() < KEPT_MAX) {
+            kept.add(
+                    Mismatch.found(
+                            kind, entry.reference(), ours, theirs, difference, entry.money()));
+        }
     }
 }

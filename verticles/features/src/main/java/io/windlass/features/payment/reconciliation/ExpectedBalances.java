@@ -1,21 +1,34 @@
 package io.windlass.features.payment.reconciliation;
 
+import io.windlass.features.payment.state.Accounts;
 import io.windlass.features.payment.state.Correction;
 import io.windlass.features.payment.state.Ledger;
-import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentStanding;
 import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.PayoutStanding;
 import io.windlass.features.payment.state.PendingTransfer;
+import io.windlass.features.payment.state.Position;
+import io.windlass.features.payment.state.ProviderTotal;
+import io.windlass.features.payment.state.Psp;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.table.Cut;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The balances that a tenant's payments, payouts and corrections call for. Used on a worker. */
+/**
+ * The balances that a tenant's payments, payouts and provider entries call for. Used on a worker.
+ */
 final class ExpectedBalances {
     private final int tenant;
     private final SortedMap<String, Expected> accounts = new TreeMap<>();
+    private final Map<String, Denomination> sellers = new HashMap<>();
+    private final Map<Payment.Id, PaymentStanding> payments = new HashMap<>();
+    private final Map<Payout.Id, PayoutStanding> payouts = new HashMap<>();
+    private final Accounts plain;
 
     /**
      * The balance of an account once the wallet has made all ordered transfers, in minor units.
@@ -40,54 +53,75 @@ final class ExpectedBalances {
 
     private ExpectedBalances(int tenant) {
         this.tenant = tenant;
+        this.plain = new Accounts(tenant, Psp.NONE, false);
     }
 
     /** The balances by account id, without the accounts of differences. */
     static SortedMap<String, Expected> of(Cut cut, int tenant) {
         ExpectedBalances all = new ExpectedBalances(tenant);
         Seller.ROWS.forEach(cut, all::addSeller);
+        Ledger.Opened.ROWS.forEach(cut, all::addAccount);
+        PaymentStanding.ROWS.forEach(cut, all::keep);
+        PayoutStanding.ROWS.forEach(cut, all::keep);
         Payment.ROWS.forEach(cut, all::addPayment);
         Payout.ROWS.forEach(cut, all::addPayout);
+        ProviderTotal.ROWS.forEach(cut, total -> all.add(Position.of(total)));
         Correction.ROWS.forEach(cut, all::addCorrection);
         PendingTransfer.ROWS.forEach(cut, all::addPosting);
         return all.accounts;
     }
 
     private void addSeller(Seller seller) {
-        if (seller.id().tenant() != tenant) {
-            return;
+        if (seller.id().tenant() == tenant) {
+            sellers.put(seller.id().sellerId(), seller.money());
+            Ledger.accounts(seller).forEach(account -> audit(account, seller.money()));
         }
-        Ledger.accounts(seller).stream()
-                .filter(account -> !account.startsWith(Ledger.DIFFERENCES))
-                .forEach(
-                        account ->
-                                accounts.put(
-                                        Ledger.PREFIX + account,
-                                        new Expected(seller.money(), 0, 0, 0)));
+    }
+
+    private void addAccount(Ledger.Opened opened) {
+        if (opened.id().tenant() == tenant) {
+            audit(opened.id().account(), opened.money());
+        }
+    }
+
+    private void audit(String account, Denomination money) {
+        if (!account.equals(Ledger.DIFFERENCES + money.code())) {
+            accounts.put(Ledger.PREFIX + account, new Expected(money, 0, 0, 0));
+        }
+    }
+
+    /** Keeps only the few standings that change a position. */
+    private void keep(PaymentStanding standing) {
+        if (standing.id().tenant() == tenant
+                && (standing.accounts().isApart() || standing.unallocated() != 0)) {
+            payments.put(standing.id(), standing);
+        }
+    }
+
+    private void keep(PayoutStanding standing) {
+        if (standing.id().tenant() == tenant) {
+            payouts.put(standing.id(), standing);
+        }
     }
 
     private void addPayment(Payment payment) {
-        if (payment.id().tenant() != tenant || !payment.isPaid()) {
-            return;
-        }
-        String code = payment.money().code();
-        for (Order order : payment.orders()) {
-            String stage = order.isDelivered() ? Ledger.PAYABLE : Ledger.PENDING;
-            add(Ledger.PROVIDER + code, -order.left(), 0, 0);
-            add(stage + order.sellerId(), order.left() - order.fee(), 0, 0);
-            add(Ledger.FEES + code, order.fee(), 0, 0);
+        if (payment.id().tenant() == tenant) {
+            add(
+                    Position.of(
+                            payment,
+                            payments.getOrDefault(
+                                    payment.id(), PaymentStanding.of(payment.id(), plain))));
         }
     }
 
     private void addPayout(Payout payout) {
-        if (payout.id().tenant() == tenant && payout.status() != Payout.Status.FAILED) {
-            String payable = Ledger.PAYABLE + payout.sellerId();
-            add(payable, -payout.amount(), 0, 0);
+        if (payout.id().tenant() == tenant) {
             add(
-                    Ledger.BANK + accounts.get(Ledger.PREFIX + payable).money.code(),
-                    payout.amount(),
-                    0,
-                    0);
+                    Position.of(
+                            payout,
+                            payouts.getOrDefault(
+                                    payout.id(), PayoutStanding.of(payout.id(), plain, false)),
+                            sellers.get(payout.sellerId())));
         }
     }
 
@@ -109,6 +143,15 @@ final class ExpectedBalances {
         } else {
             add(posting.from(), amount, 0, 0);
             add(posting.to(), -amount, 0, 0);
+        }
+    }
+
+    private void add(Position position) {
+        if (position.accounts().tenant() == tenant) {
+            position.balances()
+                    .forEach(
+                            (account, balance) ->
+                                    add(position.accounts().name(account), balance, 0, 0));
         }
     }
 

@@ -1,9 +1,7 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.state.GroupIndex;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Reconciliation;
-import io.windlass.features.payment.state.SettlementItem;
 import io.windlass.features.payment.state.UtcDay;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.NodeCall;
@@ -59,31 +57,36 @@ public record ReconciliationSteps(Payments committed, long nowNanos) {
         return new UtcDay(Math.max(last, yesterday - DAYS_MAX) + 1);
     }
 
-    /** Both books date an entry by the provider's time, so its two sides fall into one span. */
+    /** The two sides of an entry whose webhook was lost may fall into different spans. */
     private RunCommand span(Reconciliation run) {
         int tenant = run.id().tenant();
         long first = run.cursorNanos();
-        long last = Math.min(end(committed.sandboxByTime, run), end(committed.oursByTime, run));
-        Comparison comparison = new Comparison(committed, tenant);
+        long last =
+                Math.min(
+                        run.day().lastNanos(),
+                        Math.min(
+                                committed.sandboxByTime.end(tenant, first, SPAN_ENTRIES),
+                                committed.oursByTime.end(tenant, first, SPAN_ENTRIES)));
+        Comparison comparison = new Comparison(tenant, false, run.day());
         committed
                 .sandboxByTime
                 .between(tenant, first, last, Integer.MAX_VALUE)
-                .forEach(theirs -> comparison.add(theirs, false));
-        comparison.finish(
-                committed.oursByTime.between(tenant, first, last, Integer.MAX_VALUE), false);
+                .forEach(
+                        theirs ->
+                                comparison.add(
+                                        committed, theirs, SettlementColumns.Verdict.SUCCEEDED));
+        comparison.judge(committed, Integer.MAX_VALUE);
+        comparison.findMissing(
+                committed,
+                committed.oursByTime.between(tenant, first, last, Integer.MAX_VALUE).stream()
+                        .filter(ours -> !committed.sandbox.contains(ours.id()))
+                        .toList());
         return new RunCommand.NoteSpan(
                 run.id(),
                 first,
                 last,
                 comparison.counts(),
                 comparison.kept(run.counts().mismatches()));
-    }
-
-    private static long end(GroupIndex<SettlementItem> book, Reconciliation run) {
-        long last = run.day().lastNanos();
-        List<SettlementItem> next =
-                book.between(run.id().tenant(), run.cursorNanos(), last, SPAN_ENTRIES);
-        return next.size() < SPAN_ENTRIES ? last : next.get(SPAN_ENTRIES - 1).timeNanos();
     }
 
     private Effect<Payments> audit(Reconciliation run) {

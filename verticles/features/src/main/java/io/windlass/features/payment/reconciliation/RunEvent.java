@@ -5,6 +5,7 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Reconciliation;
 import io.windlass.features.payment.state.Reconciliations;
 import io.windlass.features.payment.state.UtcDay;
+import io.windlass.features.payment.state.WebhookEvents;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
@@ -69,7 +70,7 @@ public sealed interface RunEvent extends PaymentEvent {
                 state.announce(
                         run.id().tenant(),
                         run.id().reconciliationId(),
-                        "reconciliation.ended",
+                        WebhookEvents.RECONCILIATION_ENDED,
                         moment);
             }
         }

@@ -1,147 +1,237 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.reconciliation.SettlementFile.Line;
+import io.windlass.base.csv.Row;
+import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.SettlementItem.Kind;
-import java.util.List;
+import io.windlass.kernel.field.Read;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The heading of a settlement file, which reads the rows below it. Among its names are those of <a
- * href="https://docs.stripe.com/reports/report-types">Stripe's itemized reports</a>.
+ * Reads the rows below the heading of a settlement file. It refuses a word that it does not know.
  */
 final class SettlementColumns {
-    private static final List<String> REFERENCES =
-            List.of(
-                    "paymentmetadatapaymentid",
-                    "paymentidmetadata",
-                    "reference",
-                    "paymentid",
-                    "merchantreference",
-                    "orderreference",
-                    "payment");
-    private static final List<String> REFUND_REFERENCES =
-            List.of("refundmetadatarefundid", "refundidmetadata", "refundid");
-    private static final List<String> PROVIDER_IDS =
-            List.of("sourceid", "source", "balancetransactionid");
-    private static final List<String> STRIPE_NAMES =
-            List.of("reportingcategory", "balancetransactionid", "availableonutc");
-    private static final List<String> AMOUNTS = List.of("amount", "gross", "grossamount", "betrag");
-    private static final List<String> TYPES = List.of("reportingcategory", "type", "kind", "typ");
-    private static final List<String> CURRENCIES =
-            List.of("currency", "waehrung", "währung", "ccy");
-    private static final List<String> STATES = List.of("status", "state");
-
     private static final Pattern SUM =
             Pattern.compile("(?i)((grand |sub)?totals?|sum|summe|gesamt):?");
     private static final Pattern SKIPPED_TYPE =
             Pattern.compile(
                     "(payout|transfer|platform_earning)(_[a-z_]+)?"
                             + "|([a-z]+_)?fee(_[a-z]+)?|.{0,30}reserve.*");
-    private static final Pattern BUYER_TYPE =
-            Pattern.compile("charge|payment|(payment_)?refund|dispute(_reversal)?");
+    private static final Set<String> CHARGE_TYPES =
+            Set.of("", "charge", "payment", "sale", "capture", "purchase", "settled", "zahlung");
+    private static final Set<String> REFUND_TYPES =
+            Set.of(
+                    "refund",
+                    "refunded",
+                    "payment_refund",
+                    "partial_refund",
+                    "erstattung",
+                    "rückerstattung");
 
     /** Money that moves for a payment without a charge or refund of ours. */
     private static final Pattern UNBOOKED_TYPE =
             Pattern.compile("(dispute|chargeback|partial_capture)(_reversal)?|(other_)?adjustment");
 
-    private static final Pattern CHARGE_REVERSAL =
-            Pattern.compile("charge_failure|payment_failure_refund");
+    private static final Set<String> CHARGE_REVERSALS =
+            Set.of("charge_failure", "payment_failure_refund");
     private static final String REFUND_REVERSAL = "refund_failure";
-    private static final Pattern FAILURE = Pattern.compile("fail|cancel|declin|refus");
+    private static final Set<String> SUCCESSES =
+            Set.of(
+                    "",
+                    "succeeded",
+                    "success",
+                    "successful",
+                    "paid",
+                    "settled",
+                    "captured",
+                    "completed",
+                    "complete",
+                    "processed",
+                    "booked",
+                    "available",
+                    "done",
+                    "ok",
+                    "erfolgreich",
+                    "bezahlt",
+                    "gebucht");
+    private static final Pattern FAILURE =
+            Pattern.compile(
+                    "fail|cancel|declin|refus|reject|denied|error|void|revers|expired|unpaid");
 
-    private final boolean isStripe;
-    private final int reference;
-    private final int refund;
-    private final int providerId;
-    private final int amount;
-    private final int currency;
-    private final int buyerAmount;
-    private final int buyerCurrency;
-    private final int type;
-    private final int state;
+    private final SettlementHeading heading;
+    private final Set<String> charges;
+    private final Set<String> refunds;
+    private final Set<String> successes;
+    private final Set<String> failures;
+    private final Set<String> skipped;
 
-    SettlementColumns(List<String> cells) {
-        List<String> names =
-                cells.stream()
-                        .map(cell -> cell.toLowerCase(Locale.ROOT).replaceAll("[^a-zä]", ""))
-                        .toList();
-        isStripe = find(names, STRIPE_NAMES) >= 0;
-        int named = find(names, REFERENCES);
-        reference = named >= 0 || isStripe ? named : names.indexOf("id");
-        refund = find(names, REFUND_REFERENCES);
-        providerId = isStripe ? find(names, PROVIDER_IDS) : -1;
-        amount = find(names, AMOUNTS);
-        currency = find(names, CURRENCIES);
-        buyerAmount = names.indexOf("customerfacingamount");
-        buyerCurrency = names.indexOf("customerfacingcurrency");
-        type = find(names, TYPES);
-        state = find(names, STATES);
+    /** The meanings of a line. */
+    enum Verdict {
+        /** The provider made the entry. */
+        SUCCEEDED,
+        /** An attempt failed. */
+        FAILED,
+        /** The provider took an earlier line back. */
+        REVERSAL,
+        /** Money that no buyer paid or got. */
+        SKIPPED
     }
 
-    private static int find(List<String> names, List<String> wanted) {
-        return wanted.stream()
-                .mapToInt(names::indexOf)
-                .filter(at -> at >= 0)
-                .findFirst()
-                .orElse(-1);
+    /**
+     * A line of the file.
+     *
+     * @param row its number in a spreadsheet, from 1
+     * @param reference empty if the row has none
+     * @param currency empty if the file has no such column
+     */
+    record Line(
+            long row,
+            Kind kind,
+            String reference,
+            SettledAmount amount,
+            String currency,
+            Verdict verdict) {}
+
+    SettlementColumns(SettlementHeading heading, FileOptions options) {
+        this.heading = heading;
+        charges = options.words("charge_types");
+        refunds = options.words("refund_types");
+        successes = options.words("succeeded_statuses");
+        failures = options.words("failed_statuses");
+        skipped = options.words("skipped");
     }
 
-    /** Whether the cells name a reference and an amount. */
-    boolean isHeading() {
-        return reference >= 0 && amount >= 0;
-    }
-
-    /** Whether the cells head a report of Stripe that was exported without our ids. */
-    boolean lacksMetadata() {
-        return isStripe && reference < 0 && amount >= 0;
-    }
-
-    /** Whether a row takes an earlier charge or refund back. */
-    boolean isReversal(List<String> row) {
-        return type(row).equals(REFUND_REVERSAL) || CHARGE_REVERSAL.matcher(type(row)).matches();
-    }
-
-    /** Reads a row; empty for notes, sums, and money that no buyer paid or got. */
-    Optional<Line> line(List<String> row, int number) {
+    /** Reads a row; empty for a note, a sum or a repeated heading. */
+    Read<Optional<Line>> line(Row row, long number) {
         // Our books have the buyer's currency, which the provider may convert.
         boolean isConverted =
-                !cell(row, buyerAmount).isEmpty() && !cell(row, buyerCurrency).isEmpty();
-        String money = cell(row, isConverted ? buyerAmount : amount);
-        String code = cell(row, isConverted ? buyerCurrency : currency).toUpperCase(Locale.ROOT);
-        Kind kind = kind(row);
-        String name = reference(row, kind);
+                !row.cell(heading.buyerAmount).isEmpty()
+                        && !row.cell(heading.buyerCurrency).isEmpty();
+        String money = row.cell(isConverted ? heading.buyerAmount : heading.amount);
+        String code =
+                row.cell(isConverted ? heading.buyerCurrency : heading.currency)
+                        .toUpperCase(Locale.ROOT);
+        String type = FileOptions.word(row.cell(heading.type));
         boolean isNote = code.isEmpty() && money.chars().noneMatch(Character::isDigit);
-        boolean isSum = SUM.matcher(type(row).isEmpty() ? name : type(row)).matches();
-        if (name.isEmpty() || isNote || isSum || SKIPPED_TYPE.matcher(type(row)).matches()) {
-            return Optional.empty();
+        if (isNote || row.cells().equals(heading.cells) || isSum(row, type)) {
+            return Read.good(Optional.empty());
         }
-        boolean isFailed =
-                isReversal(row)
-                        || FAILURE.matcher(cell(row, state).toLowerCase(Locale.ROOT)).find();
-        return Optional.of(new Line(number, kind, name, money, code, isFailed));
+        if (row.cells().size() > heading.cells.size()) {
+            return unreadable(
+                    "it has "
+                            + row.cells().size()
+                            + " cells and the heading "
+                            + heading.cells.size()
+                            + ": quote a cell that contains the separator");
+        }
+        Optional<SettledAmount> amount = SettledAmount.of(money);
+        boolean isNegative =
+                SettledAmount.of(row.cell(heading.amount))
+                        .filter(SettledAmount::isNegative)
+                        .isPresent();
+        Kind kind = kind(type, isNegative);
+        String name = reference(row, type, kind);
+        if (isSkipped(row, type, name)) {
+            return Read.good(
+                    amount.map(
+                            known -> new Line(number, kind, name, known, code, Verdict.SKIPPED)));
+        }
+        if (amount.isEmpty()) {
+            return unreadable("'" + Payment.Attempt.shortened(money) + "' is not an amount");
+        }
+        return verdict(type, FileOptions.word(row.cell(heading.state)), kind)
+                .then(
+                        verdict ->
+                                Read.good(
+                                        Optional.of(
+                                                new Line(
+                                                        number,
+                                                        kind,
+                                                        name,
+                                                        amount.get(),
+                                                        code,
+                                                        verdict))));
     }
 
-    private Kind kind(List<String> row) {
-        if (isReversal(row)) {
-            return type(row).equals(REFUND_REVERSAL) ? Kind.REFUND : Kind.CHARGE;
+    private boolean isSum(Row row, String type) {
+        String reference = row.cell(heading.reference);
+        return reference.isEmpty()
+                ? row.cells().stream().anyMatch(cell -> SUM.matcher(cell).matches())
+                : SUM.matcher(type.isEmpty() ? reference : row.cell(heading.type)).matches();
+    }
+
+    /** Stripe has many categories of its own; those without a payment are no buyer's. */
+    private boolean isSkipped(Row row, String type, String name) {
+        return skipped.contains(type)
+                || skipped.contains(FileOptions.word(row.cell(heading.state)))
+                || (!isBuyers(type)
+                        && (SKIPPED_TYPE.matcher(type).matches()
+                                || (heading.isStripe && name.isEmpty())));
+    }
+
+    private boolean isBuyers(String type) {
+        return CHARGE_TYPES.contains(type)
+                || REFUND_TYPES.contains(type)
+                || charges.contains(type)
+                || refunds.contains(type)
+                || isReversal(type);
+    }
+
+    private static boolean isReversal(String type) {
+        return type.equals(REFUND_REVERSAL) || CHARGE_REVERSALS.contains(type);
+    }
+
+    private Read<Verdict> verdict(String type, String status, Kind kind) {
+        if (!isBuyers(type) && !heading.isStripe && !UNBOOKED_TYPE.matcher(type).matches()) {
+            return unreadable(
+                    "the type '"
+                            + Payment.Attempt.shortened(type)
+                            + "' is unknown: list it in charge_types, refund_types or skipped");
         }
-        boolean isNegative =
-                cell(row, amount).chars().anyMatch(c -> c == '-' || c == '−' || c == '(');
-        return isNegative || type(row).contains("refund") ? Kind.REFUND : Kind.CHARGE;
+        if (isReversal(type)) {
+            return Read.good(Verdict.REVERSAL);
+        }
+        // In Stripe's balance history, pending only means that the money is not available yet.
+        boolean isSuccess =
+                SUCCESSES.contains(status)
+                        || (heading.isStripe && status.equals("pending"))
+                        || (kind == Kind.REFUND && status.equals("refunded"));
+        if (successes.contains(status) || (isSuccess && !failures.contains(status))) {
+            return Read.good(Verdict.SUCCEEDED);
+        }
+        return failures.contains(status) || FAILURE.matcher(status).find()
+                ? Read.good(Verdict.FAILED)
+                : unreadable(
+                        "the status '"
+                                + Payment.Attempt.shortened(status)
+                                + "' is unknown: list it in succeeded_statuses,"
+                                + " failed_statuses or skipped");
+    }
+
+    private Kind kind(String type, boolean isNegative) {
+        if (isReversal(type)) {
+            return type.equals(REFUND_REVERSAL) ? Kind.REFUND : Kind.CHARGE;
+        }
+        return isNegative
+                        || refunds.contains(type)
+                        || (REFUND_TYPES.contains(type) && !charges.contains(type))
+                        || type.equals("chargeback")
+                ? Kind.REFUND
+                : Kind.CHARGE;
     }
 
     /** Our id of the entry; the provider's for one that was made there, and so has none of ours. */
-    private String reference(List<String> row, Kind kind) {
-        String payment = SandboxFile.unguarded(cell(row, reference));
-        String theirs = BUYER_TYPE.matcher(type(row)).matches() ? cell(row, providerId) : "";
-        if (UNBOOKED_TYPE.matcher(type(row)).matches()) {
-            String subject = firstOf(payment, theirs);
-            return subject.isEmpty() ? "" : type(row) + " " + subject;
+    private String reference(Row row, String type, Kind kind) {
+        String payment = SandboxFile.unguarded(row.cell(heading.reference));
+        String theirs = row.cell(heading.providerId);
+        if (!isBuyers(type)) {
+            String subject = type.startsWith("dispute") ? firstOf(payment, theirs) : payment;
+            return subject.isEmpty() ? "" : type.replace("chargeback", "dispute") + " " + subject;
         }
         return kind == Kind.REFUND
-                ? firstOf(SandboxFile.unguarded(cell(row, refund)), firstOf(theirs, payment))
+                ? firstOf(SandboxFile.unguarded(row.cell(heading.refund)), firstOf(theirs, payment))
                 : firstOf(payment, theirs);
     }
 
@@ -149,11 +239,7 @@ final class SettlementColumns {
         return one.isEmpty() ? other : one;
     }
 
-    private String type(List<String> row) {
-        return cell(row, type).toLowerCase(Locale.ROOT);
-    }
-
-    private static String cell(List<String> row, int at) {
-        return at < 0 || at >= row.size() ? "" : row.get(at).strip();
+    private static <T> Read<T> unreadable(String reason) {
+        return Read.bad(Upload.UNREADABLE, "", reason);
     }
 }

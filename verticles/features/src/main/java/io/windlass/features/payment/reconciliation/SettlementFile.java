@@ -3,138 +3,179 @@ package io.windlass.features.payment.reconciliation;
 import io.windlass.base.csv.CsvFile;
 import io.windlass.base.csv.CsvReader;
 import io.windlass.base.csv.Row;
-import io.windlass.base.csv.TextEncoding;
-import io.windlass.features.payment.state.SettlementItem.Kind;
+import io.windlass.features.payment.state.SettlementItem;
+import io.windlass.kernel.field.Read;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
+import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A settlement file as people save it: with any separator, in the encodings of spreadsheets, with
- * titles above the heading and sums below. Read before a request becomes a command.
- *
- * @param lines the charges and refunds
- * @param trouble why the file cannot be read; empty if it can
+ * titles above the heading and sums below. It is read part by part, on a worker. Used once.
  */
-record SettlementFile(List<Line> lines, String trouble) {
-    private static final int DIGITS_MAX = 15;
-    private static final int AMOUNT_CHARS_MAX = 60;
+final class SettlementFile {
+    private final FileOptions options;
+    private final TextParts parts = new TextParts();
+    private final Set<Character> marks = new TreeSet<>();
+    private Optional<CsvFile.Header<SettlementHeading>> header = Optional.empty();
 
-    /** A sign or a currency, but no part of a spreadsheet's error such as {@code #DIV/0!}. */
-    private static final String AFFIX = "[^0-9#!:%]*?";
+    /** The sums that a row without a reference may be: of the entries, and of all rows. */
+    private final BigDecimal[] sums = {BigDecimal.ZERO, BigDecimal.ZERO};
 
-    /** Digits and their marks between affixes. The dot of {@code Fr.} or {@code kr.} is no mark. */
-    private static final Pattern AMOUNT =
-            Pattern.compile(AFFIX + "((?:(?<!\\p{L})[.,])?[0-9](?:[0-9.,'’\\h]*[0-9])?)" + AFFIX);
+    SettlementFile(FileOptions options) {
+        this.options = options;
+    }
+
+    /** The decimal mark that the request gives, or else the one that all amounts so far have. */
+    Optional<Character> decimalMark() {
+        return options.decimalMark()
+                .or(() -> marks.size() == 1 ? marks.stream().findFirst() : Optional.empty());
+    }
 
     /**
-     * A line of the file.
-     *
-     * @param row its number in a spreadsheet, from 1
-     * @param amount the text of the cell
-     * @param currency empty if the file has no such column
+     * The charges and refunds that end in the next bytes. The first bytes must hold the heading.
      */
-    record Line(
-            int row,
-            Kind kind,
-            String reference,
-            String amount,
-            String currency,
-            boolean isFailed) {
-        private String name() {
-            return kind.word() + " " + reference;
-        }
-
-        private Line failed() {
-            return new Line(row, kind, reference, amount, currency, true);
-        }
-    }
-
-    static SettlementFile read(byte[] bytes) {
-        String text = TextEncoding.decode(bytes, Charset.forName("windows-1252"));
-        CsvFile csv =
-                new CsvFile(
-                        () -> new BufferedReader(new StringReader(text)), CsvFile.Quotes.LENIENT);
+    Read<List<SettlementColumns.Line>> read(byte[] bytes, boolean isLast) {
+        String text = parts.decode(bytes, isLast);
         try {
-            var header = header(csv, SettlementColumns::isHeading);
-            if (header.isPresent()) {
-                return new SettlementFile(lines(csv, header.get()), "");
+            Optional<String> trouble = header.isEmpty() ? findHeading(csv(text)) : Optional.empty();
+            if (trouble.isPresent()) {
+                return Read.bad(Upload.UNREADABLE, "", trouble.get());
             }
-            return new SettlementFile(
-                    List.of(),
-                    header(csv, SettlementColumns::lacksMetadata).isPresent()
-                            ? "Stripe's report has no payment ids: export it with the columns"
-                                    + " payment_metadata[payment_id]"
-                                    + " and refund_metadata[refund_id]"
-                            : "the file has no heading with a reference and an amount: send it"
-                                    + " as CSV");
+            long before = parts.rows();
+            Read<String> rows = parts.wholeRows(text, header.orElseThrow().separator(), isLast);
+            return rows instanceof Read.Good<String> whole
+                    ? lines(whole.value(), before)
+                    : new Read.Bad<>(((Read.Bad<String>) rows).why());
         } catch (IOException | UncheckedIOException unreadable) {
-            return new SettlementFile(List.of(), "the file is not CSV: " + unreadable.getMessage());
+            return Read.bad(
+                    Upload.UNREADABLE, "", "the file is not CSV: " + unreadable.getMessage());
         }
     }
 
-    private static Optional<CsvFile.Header<SettlementColumns>> header(
-            CsvFile csv, Predicate<SettlementColumns> wanted) throws IOException {
-        return csv.header(row -> Optional.of(new SettlementColumns(row.cells())).filter(wanted));
+    private static CsvFile csv(String text) {
+        return new CsvFile(
+                () -> new BufferedReader(new StringReader(text)), CsvFile.Quotes.LENIENT);
     }
 
-    boolean isReadable() {
-        return trouble.isEmpty();
-    }
-
-    private static List<Line> lines(CsvFile csv, CsvFile.Header<SettlementColumns> header)
-            throws IOException {
-        SettlementColumns columns = header.columns();
-        List<Line> lines = new ArrayList<>();
-        Map<String, Integer> reversals = new HashMap<>();
-        try (CsvReader rows = csv.rowsBelow(header)) {
-            for (Optional<Row> row = rows.next(); row.isPresent(); row = rows.next()) {
-                List<String> cells = row.get().cells();
-                Optional<Line> line =
-                        cells.equals(header.row().cells())
-                                ? Optional.empty()
-                                : columns.line(cells, (int) row.get().number());
-                line.ifPresent(lines::add);
-                if (line.isPresent() && columns.isReversal(cells)) {
-                    reversals.merge(line.get().name(), 1, Integer::sum);
-                }
+    private Optional<String> findHeading(CsvFile csv) throws IOException {
+        List<Predicate<SettlementHeading>> bestFirst =
+                List.of(
+                        SettlementHeading::isHeading,
+                        SettlementHeading::isPartial,
+                        heading -> heading.cells.size() > 1);
+        for (Predicate<SettlementHeading> wanted : bestFirst) {
+            header =
+                    csv.header(
+                            row ->
+                                    Optional.of(new SettlementHeading(row.cells(), options))
+                                            .filter(wanted));
+            if (header.isPresent()) {
+                return header.get().columns().trouble();
             }
         }
-        // Each reversal makes one line of its entry a failed one, wherever that line stands.
-        lines.replaceAll(
-                line ->
-                        !line.isFailed && reversals.merge(line.name(), -1, Integer::sum) >= 0
-                                ? line.failed()
-                                : line);
-        return lines;
+        return Optional.of(
+                "the file has no heading with a reference and an amount: send it as CSV");
     }
 
-    /** Parses an amount to unsigned minor units; empty if it is invalid. */
-    static Optional<Long> units(String amount, int scale) {
-        Matcher number = AMOUNT.matcher(amount);
-        if (amount.length() > AMOUNT_CHARS_MAX || !number.matches()) {
-            return Optional.empty();
+    private Read<List<SettlementColumns.Line>> lines(String text, long rowsBefore)
+            throws IOException {
+        CsvFile.Header<SettlementHeading> found = header.orElseThrow();
+        SettlementColumns columns = new SettlementColumns(found.columns(), options);
+        List<SettlementColumns.Line> lines = new ArrayList<>();
+        try (CsvReader rows = csv(text).rows(found.separator())) {
+            for (Optional<Row> row = rows.next(); row.isPresent(); row = rows.next()) {
+                long number = rowsBefore + row.get().number();
+                if (number <= found.row().number()) {
+                    continue;
+                }
+                Read<Optional<SettlementColumns.Line>> line =
+                        hasSwallowedRows(row.get(), found)
+                                ? Read.bad(
+                                        Upload.UNREADABLE,
+                                        "",
+                                        "a quote is not closed, so a cell contains further rows")
+                                : columns.line(row.get(), number);
+                if (line instanceof Read.Bad<Optional<SettlementColumns.Line>> bad) {
+                    return new Read.Bad<>(Upload.unreadable(number, bad.why().detail()));
+                }
+                ((Read.Good<Optional<SettlementColumns.Line>>) line).value().ifPresent(lines::add);
+            }
         }
-        String plain = number.group(1).replaceAll("[^0-9.,]", "");
-        int mark = Math.max(plain.lastIndexOf('.'), plain.lastIndexOf(','));
-        int behind = mark < 0 ? 0 : plain.length() - mark - 1;
-        boolean isOnly = mark >= 0 && plain.indexOf(plain.charAt(mark)) == mark;
-        boolean isDecimal = mark >= 0 && isOnly && (behind <= scale || behind != 3);
-        String whole = (isDecimal ? plain.substring(0, mark) : plain).replaceAll("[.,]", "");
-        String part = isDecimal ? plain.substring(mark + 1).replaceFirst("0+$", "") : "";
-        String digits = whole + part + "0".repeat(Math.max(0, scale - part.length()));
-        return digits.isEmpty() || part.length() > scale || digits.length() > DIGITS_MAX
-                ? Optional.empty()
-                : Optional.of(Long.parseLong(digits));
+        lines.forEach(line -> line.amount().decimalMark().ifPresent(marks::add));
+        return Read.good(entries(lines));
+    }
+
+    /** A stray quote that a later one closes turns the rows between them into one cell. */
+    private static boolean hasSwallowedRows(Row row, CsvFile.Header<SettlementHeading> header) {
+        int amount = header.columns().amount;
+        for (String cell : row.cells()) {
+            if ((cell.indexOf('\n') >= 0 || cell.indexOf('\r') >= 0)
+                    && cell.lines()
+                            .skip(1)
+                            .map(
+                                    line ->
+                                            line.split(
+                                                    Pattern.quote(
+                                                            String.valueOf(header.separator())),
+                                                    -1))
+                            .anyMatch(
+                                    cells ->
+                                            cells.length > Math.max(amount, 1)
+                                                    && SettledAmount.of(cells[amount].strip())
+                                                            .isPresent())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Leaves out skipped lines and sums. Any other row without a reference is named by its number.
+     */
+    private List<SettlementColumns.Line> entries(List<SettlementColumns.Line> lines) {
+        List<SettlementColumns.Line> entries = new ArrayList<>();
+        char fileMark = decimalMark().orElse('.');
+        for (SettlementColumns.Line line : lines) {
+            BigDecimal value =
+                    line.amount()
+                            .value(line.amount().decimalMark().orElse(fileMark))
+                            .orElse(BigDecimal.ZERO);
+            BigDecimal signed = line.kind() == SettlementItem.Kind.REFUND ? value.negate() : value;
+            boolean isEntry = line.verdict() != SettlementColumns.Verdict.SKIPPED;
+            if (isEntry
+                    && line.reference().isEmpty()
+                    && Stream.of(sums).anyMatch(sum -> sum.compareTo(signed) == 0)) {
+                continue;
+            }
+            sums[0] =
+                    line.verdict() == SettlementColumns.Verdict.SUCCEEDED
+                            ? sums[0].add(signed)
+                            : sums[0];
+            sums[1] = sums[1].add(signed);
+            if (isEntry) {
+                String reference =
+                        line.reference().isEmpty() ? "row " + line.row() : line.reference();
+                entries.add(
+                        new SettlementColumns.Line(
+                                line.row(),
+                                line.kind(),
+                                reference,
+                                line.amount(),
+                                line.currency(),
+                                line.verdict()));
+            }
+        }
+        return entries;
     }
 }

@@ -1,133 +1,244 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.state.Home;
+import io.windlass.features.payment.rules.Home;
+import io.windlass.features.payment.rules.ModeCommand;
 import io.windlass.features.payment.state.Payment;
-import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Psp;
+import io.windlass.features.payment.state.Reconciliation;
 import io.windlass.features.payment.state.SettlementItem;
 import io.windlass.features.payment.state.UtcDay;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.protocol.PageRequest;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.Moment;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** An uploaded settlement file: a question that compares it, then a command with the result. */
-public final class Upload implements Question<Payments> {
+/**
+ * An uploaded settlement file. A worker reads each part, the partition compares its lines a few at
+ * a time, and a command stores the result after the last one.
+ */
+public final class Upload implements Page.Parts<Payments>, Question<Payments> {
     public static final String UNREADABLE = "unreadable-file";
+
     static final String SANDBOX = "sandbox";
     static final String STRIPE = "stripe";
-    private static final int REFERENCE_BYTES_MAX = 256;
 
-    private final int tenant;
+    private static final int REFERENCE_BYTES_MAX = 300;
+    private static final int LINES_MAX = 3_000_000;
+
+    /** The lines or entries of one step, which bound its time on the partition's loop. */
+    private static final int STEP = 500;
+
+    /** A part with its text and its lines. */
+    private static final int PART_BYTES = 4 << 20;
+
+    private static final Answer GO_ON = Answer.done(out -> {});
+
+    private final PageRequest request;
     private final UtcDay day;
-    private final String psp;
-    private final List<SettlementFile.Line> lines;
+    private final Optional<String> namedPsp;
+    private final FileOptions options;
+    private final PaymentSettings settings;
+    private final SettlementFile file;
+
+    private final ArrayDeque<SettlementColumns.Line> lines = new ArrayDeque<>();
     private final Map<String, Denomination> currencies = new HashMap<>();
-    private Optional<BookCommand.Reconcile> result = Optional.empty();
+    private Optional<Comparison> begun = Optional.empty();
+    private boolean isEnding;
+    private boolean isCompared;
+    private long missingFromNanos;
 
-    private Upload(int tenant, UtcDay day, String psp, List<SettlementFile.Line> lines) {
-        this.tenant = tenant;
+    Upload(
+            PageRequest request,
+            UtcDay day,
+            Optional<String> namedPsp,
+            FileOptions options,
+            PaymentSettings settings) {
+        this.request = request;
         this.day = day;
-        this.psp = psp;
-        this.lines = lines;
+        this.namedPsp = namedPsp;
+        this.options = options;
+        this.settings = settings;
+        this.file = new SettlementFile(options);
+
+        this.missingFromNanos = day.firstNanos();
     }
 
-    static Read<Verb.Preparation<Payments>> preparation(
-            PageRequest request, UtcDay day, PaymentSettings settings) {
-        String psp =
-                request.parameters()
-                        .getOrDefault("psp", settings.stripe().isUsed() ? STRIPE : SANDBOX);
-        if (!psp.equals(SANDBOX) && !psp.equals(STRIPE)) {
-            return Read.bad(FieldType.INVALID_FIELD, "psp", "psp must be sandbox or stripe");
-        }
-        SettlementFile file = SettlementFile.read(request.body());
-        if (!file.isReadable()) {
-            return Read.bad(UNREADABLE, "", file.trouble());
-        }
-        return new Upload(request.tenant(), day, psp, file.lines()).check(request);
+    /** The reading of a part that runs {@code plan}, or is refused. */
+    static Page.Reading<Payments> reading(Read<Plan<Payments>> plan) {
+        return new Page.Reading<>(
+                new Verb.Run<>(RecordEndpoint.result(Reconciliation.Shown.class), ignored -> plan),
+                answer -> Optional.empty());
     }
 
-    private Read<Verb.Preparation<Payments>> check(PageRequest request) {
-        for (SettlementFile.Line line : lines) {
-            if (line.reference().getBytes(StandardCharsets.UTF_8).length > REFERENCE_BYTES_MAX) {
-                return new Read.Bad<>(unreadable(line, "the reference has more than 256 bytes"));
-            }
-            if (Denomination.of(request, "currency", line.currency())
-                    instanceof Read.Good<Denomination> money) {
-                currencies.put(line.currency(), money.value());
-            } else if (!line.currency().isEmpty()) {
-                return new Read.Bad<>(unreadable(line, "unknown currency " + line.currency()));
+    @Override
+    public Page.Reading<Payments> next(byte[] bytes, boolean isLast) {
+        isEnding = isLast;
+        return reading(file.read(bytes, isLast).then(this::queue));
+    }
+
+    @Override
+    public long memoryBytes() {
+        return PART_BYTES + begun.map(Comparison::memoryBytes).orElse(0L);
+    }
+
+    private Read<Plan<Payments>> queue(List<SettlementColumns.Line> more) {
+        if (begun.map(one -> one.counts().lines()).orElse(0) + more.size() > LINES_MAX) {
+            return Read.bad(UNREADABLE, "", "the file has more than 3,000,000 lines");
+        }
+        for (SettlementColumns.Line line : more) {
+            Optional<String> trouble = trouble(line);
+            if (trouble.isPresent()) {
+                return new Read.Bad<>(unreadable(line.row(), trouble.get()));
             }
         }
-        return Read.good(
-                new Verb.Preparation<>(
-                        Home.ask(tenant, this), () -> Home.intent(tenant, result.orElseThrow())));
+        lines.addAll(more);
+        return Read.good(partitions -> step());
+    }
+
+    private Optional<String> trouble(SettlementColumns.Line line) {
+        if (line.reference().getBytes(StandardCharsets.UTF_8).length > REFERENCE_BYTES_MAX) {
+            return Optional.of("the reference is longer than any id");
+        }
+        if (options.decimalMark().flatMap(line.amount()::value).isEmpty()
+                && options.decimalMark().isPresent()) {
+            return Optional.of(
+                    "'" + line.amount().text() + "' does not have the decimal_mark of the request");
+        }
+        String code = code(line);
+        if (code.isEmpty() || currencies.containsKey(code)) {
+            return Optional.empty();
+        }
+        if (Denomination.of(request, "currency", code) instanceof Read.Good<Denomination> money) {
+            currencies.put(code, money.value());
+            return Optional.empty();
+        }
+        return Optional.of("unknown currency " + Payment.Attempt.shortened(code));
+    }
+
+    /**
+     * The currency that a line names by its column, or else by its amount; empty if it names none.
+     */
+    private static String code(SettlementColumns.Line line) {
+        List<String> meant = line.amount().currencies();
+        return line.currency().isEmpty() && meant.size() == 1 ? meant.get(0) : line.currency();
+    }
+
+    private Plan.Step<Payments> step() {
+        if (!lines.isEmpty() || (isEnding && !isCompared)) {
+            return new Plan.Query<>(Home.ask(request.tenant(), this), Plan.ifAccepted(this::step));
+        }
+        if (!isEnding) {
+            return new Plan.Done<>(GO_ON);
+        }
+        int tenant = request.tenant();
+        Comparison comparison = begun.orElseThrow();
+        String psp = comparison.isStripe() ? STRIPE : SANDBOX;
+        Plan.Step<Payments> store =
+                new Plan.Execute<>(
+                        Home.intent(
+                                tenant,
+                                new BookCommand.Reconcile(
+                                        tenant, day, comparison.counts(), comparison.kept(0), psp)),
+                        Plan.Done::new);
+        return settings.isUpgraded().getAsBoolean()
+                ? new Plan.Execute<>(
+                        Home.intent(tenant, new ModeCommand.OpenBooks(tenant, Psp.SANDBOX)),
+                        Plan.ifAccepted(() -> store))
+                : store;
     }
 
     @Override
     public Finding<Payments> ask(Payments committed, Moment now) {
-        return new Finding.Found<>(compare(committed));
+        if (begun.isEmpty()) {
+            boolean isStripe =
+                    namedPsp.map(STRIPE::equals)
+                            .orElse(committed.shownPsp(request.tenant()).isStripe());
+            begun = Optional.of(new Comparison(request.tenant(), isStripe, day));
+        }
+        Comparison comparison = begun.get();
+        if (!lines.isEmpty()) {
+            return new Finding.Found<>(compare(committed, comparison));
+        }
+        if (!comparison.judge(committed, STEP)) {
+            long last =
+                    Math.min(
+                            day.lastNanos(),
+                            committed.oursByTime.end(request.tenant(), missingFromNanos, STEP));
+            comparison.findMissing(
+                    committed,
+                    committed.oursByTime.between(
+                            request.tenant(), missingFromNanos, last, Integer.MAX_VALUE));
+            missingFromNanos = last + 1;
+            isCompared = last == day.lastNanos();
+        }
+        return new Finding.Found<>(GO_ON);
     }
 
-    private Answer compare(Payments committed) {
-        Optional<List<SettlementItem>> book = day.entries(committed.oursByTime, tenant);
-        if (book.isEmpty()) {
-            return Answer.rejected(PaymentRejection.DAY_TOO_LARGE);
-        }
-        List<Denomination> used = committed.currencies(tenant);
-        Comparison comparison = new Comparison(committed, tenant);
-        for (SettlementFile.Line line : lines) {
+    private Answer compare(Payments committed, Comparison comparison) {
+        List<Denomination> used = committed.currencies(request.tenant());
+        for (int i = 0; i < STEP && !lines.isEmpty(); i++) {
+            SettlementColumns.Line line = lines.remove();
             Optional<Denomination> money = money(line, committed, used);
+            List<String> meant = line.amount().currencies();
             if (money.isEmpty()) {
-                return unreadable(line, "the currency is unclear: add a column currency");
+                return unreadable(line.row(), "the currency is unclear: add a column currency");
             }
-            Optional<Long> units = SettlementFile.units(line.amount(), money.get().scale());
-            if (units.isEmpty()) {
+            if (!meant.isEmpty() && !meant.contains(money.get().code())) {
                 return unreadable(
-                        line,
-                        "not an amount of " + money.get().code() + ": '" + line.amount() + "'");
+                        line.row(),
+                        "'" + line.amount().text() + "' is not an amount of " + money.get().code());
+            }
+            Read<Long> units =
+                    line.amount()
+                            .units(options.isMinor() ? 0 : money.get().scale(), file.decimalMark());
+            if (units instanceof Read.Bad<Long> bad) {
+                return unreadable(line.row(), bad.why().detail());
             }
             comparison.add(
+                    committed,
                     SettlementItem.of(
-                            tenant, line.kind(), line.reference(), money.get(), units.get(), 0),
-                    line.isFailed());
+                            request.tenant(),
+                            line.kind(),
+                            line.reference(),
+                            money.get(),
+                            ((Read.Good<Long>) units).value(),
+                            0),
+                    line.verdict());
         }
-        comparison.finish(book.get(), psp.equals(STRIPE));
-        result =
-                Optional.of(
-                        new BookCommand.Reconcile(
-                                tenant, day, comparison.counts(), comparison.kept(0), psp));
-        return Answer.done(out -> {});
+        return GO_ON;
     }
 
     /** A line without a currency has that of our entry, or the only one that the sellers use. */
     private Optional<Denomination> money(
-            SettlementFile.Line line, Payments committed, List<Denomination> used) {
-        if (!line.currency().isEmpty()) {
-            return Optional.of(currencies.get(line.currency()));
+            SettlementColumns.Line line, Payments committed, List<Denomination> used) {
+        if (!code(line).isEmpty()) {
+            return Optional.of(currencies.get(code(line)));
         }
         return used.size() == 1
                 ? Optional.of(used.get(0))
                 : committed
                         .ours
-                        .find(SettlementItem.Id.of(tenant, line.kind(), line.reference()))
+                        .find(SettlementItem.Id.of(request.tenant(), line.kind(), line.reference()))
                         .map(SettlementItem::money);
     }
 
-    private static Malformed unreadable(SettlementFile.Line line, String reason) {
-        return new Malformed(
-                UNREADABLE, "", "row " + line.row() + ": " + Payment.Attempt.shortened(reason));
+    static Malformed unreadable(long row, String reason) {
+        return new Malformed(UNREADABLE, "", "row " + row + ": " + reason);
     }
 }

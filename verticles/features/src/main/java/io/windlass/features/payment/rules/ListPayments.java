@@ -1,40 +1,57 @@
 package io.windlass.features.payment.rules;
 
+import io.windlass.features.payment.state.GroupIndex;
 import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentStanding;
+import io.windlass.features.payment.state.PaymentView;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.UtcDay;
 import io.windlass.features.wallet.orders.Denomination;
-import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.field.FieldType;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
-import io.windlass.kernel.rule.Moment;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Lists the payments of a tenant, newest first. The cursor is the id of a page's last payment. */
+/** Lists the payments of a tenant. */
 public record ListPayments(
         @Tenant int tenant,
         @Property("Only payments with this status.") Optional<Payment.Status> status,
-        @Property(
-                        value = "The page size.",
-                        example = "100",
-                        min = 1,
-                        max = 1_000,
-                        defaultValue = "100")
-                int limit,
-        @Property(value = "The next_cursor of the previous page.", example = "p-1")
-                Optional<String> cursor)
-        implements Question<Payments> {
-    private static final Comparator<Payment> NEWEST_FIRST =
-            Comparator.comparingLong(Payment::createdAtNanos)
-                    .thenComparing(payment -> payment.id().paymentId())
-                    .reversed();
+        @Property(value = "Only payments of this buyer.", example = "u1") Optional<String> buyer,
+        Period period,
+        @Listing.Limit int limit,
+        @Listing.Cursor Optional<String> cursor)
+        implements Listing<Payment, ListPayments.ListedPayment> {
+    /** The times of creation that a list is limited to. */
+    public record Period(
+            @Property(value = "Only those created on this day, in UTC.", example = "2027-01-01")
+                    Optional<LocalDate> date,
+            @Property(
+                            name = "from",
+                            value = "Only those created at this time or later.",
+                            example = "2027-01-01T09:00:00.000000000Z")
+                    Optional<Long> fromAtNanos,
+            @Property(
+                            name = "to",
+                            value = "Only those created before this time.",
+                            example = "2027-02-01T09:00:00.000000000Z")
+                    Optional<Long> toAtNanos) {
+        /** The range of an index by time. No row has a day that nanoseconds cannot count. */
+        public <R> Listing.Range<R> of(GroupIndex<R> index, List<Long> groups) {
+            UtcDay none = new UtcDay(-1);
+            Optional<UtcDay> day = date.map(one -> UtcDay.of(one).orElse(none));
+            return new Listing.Range<>(
+                    index,
+                    groups,
+                    Math.max(fromAtNanos.orElse(0L), day.map(UtcDay::firstNanos).orElse(0L)),
+                    Math.min(
+                            toAtNanos.orElse(Long.MAX_VALUE) - 1,
+                            day.map(UtcDay::lastNanos).orElse(Long.MAX_VALUE)));
+        }
+    }
 
     /** A page of payments. */
     public record PaymentList(
@@ -44,7 +61,7 @@ public record ListPayments(
             implements RecordDocument {}
 
     /** A payment without its orders and attempts. */
-    record ListedPayment(
+    public record ListedPayment(
             Payment.Id id,
             @Property("The status.") Payment.Status status,
             @Property(value = "The sum of its orders.", example = "30.00") String amount,
@@ -52,51 +69,53 @@ public record ListPayments(
             @Property(value = "The buyer.", example = "u1") String buyer,
             @Property(value = "The refunded amount.", example = "0.00") String refunded,
             @Property(value = "The time of creation.", example = "2027-01-01T09:00:00.000000000Z")
-                    long createdAtNanos)
+                    long createdAtNanos,
+            PaymentView.More more)
             implements RecordDocument {
-        static ListedPayment of(Payment payment) {
+        static ListedPayment of(Payments state, Payment payment) {
             Denomination money = payment.money();
+            PaymentStanding standing = state.books.standing(payment);
             return new ListedPayment(
                     payment.id(),
                     payment.status(),
                     money.format(payment.amount()),
                     money.code(),
                     payment.buyer().buyer(),
-                    money.format(payment.refunded()),
-                    payment.createdAtNanos());
+                    money.format(standing.refunded(payment)),
+                    payment.createdAtNanos(),
+                    PaymentView.more(payment, standing, state.details(payment.id())));
         }
     }
 
     @Override
-    public Finding<Payments> ask(Payments committed, Moment now) {
-        Optional<Payment> last =
-                cursor.flatMap(id -> committed.payments.find(new Payment.Id(tenant, id)));
-        if (cursor.isPresent() && last.isEmpty()) {
-            return new Finding.Found<>(
-                    new Malformed(
-                            FieldType.INVALID_FIELD,
-                            "cursor",
-                            "cursor must be the next_cursor of a page"));
-        }
-        List<Payment> found = new ArrayList<>();
-        long time = last.map(Payment::createdAtNanos).orElse(Long.MAX_VALUE);
-        for (Payment.Status wanted :
-                status.map(List::of).orElse(List.of(Payment.Status.values()))) {
-            long group = Payments.statusGroup(tenant, wanted);
-            // The payments of one frame have the same time.
-            found.addAll(committed.paymentsByStatus.between(group, time, time, Integer.MAX_VALUE));
-            found.addAll(committed.paymentsByStatus.descending(group, time - 1, limit + 1));
-        }
-        last.ifPresent(end -> found.removeIf(one -> NEWEST_FIRST.compare(one, end) <= 0));
-        found.sort(NEWEST_FIRST);
-        Optional<String> next =
-                found.size() > limit
-                        ? Optional.of(found.get(limit - 1).id().paymentId())
-                        : Optional.empty();
-        return new Finding.Found<>(
-                Answer.done(
-                        new PaymentList(
-                                found.stream().limit(limit).map(ListedPayment::of).toList(),
-                                next)));
+    public Listing.Range<Payment> range(Payments committed) {
+        return period.of(
+                committed.paymentsByStatus,
+                status.map(Stream::of)
+                        .orElseGet(() -> Stream.of(Payment.Status.values()))
+                        .map(one -> Payments.statusGroup(tenant, one))
+                        .toList());
+    }
+
+    @Override
+    public Optional<Payment> find(Payments committed, String id) {
+        return committed.payments.find(new Payment.Id(tenant, id));
+    }
+
+    @Override
+    public String id(Payment row) {
+        return row.id().paymentId();
+    }
+
+    @Override
+    public List<ListedPayment> items(Payments committed, Payment row) {
+        return buyer.orElse(row.buyer().buyer()).equals(row.buyer().buyer())
+                ? List.of(ListedPayment.of(committed, row))
+                : List.of();
+    }
+
+    @Override
+    public Document page(List<ListedPayment> items, Optional<String> nextCursor) {
+        return new PaymentList(items, nextCursor);
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.rules;
 
+import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
@@ -48,7 +49,15 @@ public sealed interface PaymentQuestion extends Question<Payments> {
         @Override
         public Finding<Payments> ask(Payments committed, Moment now) {
             return Finding.found(
-                    committed.sellers.find(id).map(seller -> seller.balance(now.position())),
+                    committed
+                            .sellers
+                            .find(id)
+                            .map(
+                                    seller ->
+                                            seller.balance(
+                                                    committed.books,
+                                                    committed.shownPsp(id.tenant()),
+                                                    now.position())),
                     PaymentRejection.SELLER_NOT_FOUND);
         }
     }
@@ -85,6 +94,24 @@ public sealed interface PaymentQuestion extends Question<Payments> {
             return Finding.found(
                     committed.refunds.find(id).map(refund -> refund.shown(committed)),
                     PaymentRejection.REFUND_NOT_FOUND);
+        }
+    }
+
+    /** Asks for a dispute. */
+    record ShowDispute(Dispute.Id id) implements PaymentQuestion {
+        @Override
+        public Finding<Payments> ask(Payments committed, Moment now) {
+            return Finding.found(
+                    committed.disputes.find(id).map(dispute -> dispute.shown(committed)),
+                    PaymentRejection.DISPUTE_NOT_FOUND);
+        }
+    }
+
+    /** Asks for the provider of a tenant. */
+    record ShowProvider(@Tenant int tenant) implements PaymentQuestion {
+        @Override
+        public Finding<Payments> ask(Payments committed, Moment now) {
+            return new Finding.Found<>(Answer.done(ProviderView.of(committed, tenant)));
         }
     }
 

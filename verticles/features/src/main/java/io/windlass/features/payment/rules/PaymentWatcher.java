@@ -1,6 +1,5 @@
 package io.windlass.features.payment.rules;
 
-import io.windlass.features.payment.state.Home;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.answer.Document;
@@ -60,7 +59,8 @@ public final class PaymentWatcher implements Watcher<Payments> {
     @Override
     public List<Document> news(Payments committed) {
         Payment payment = committed.payments.find(id).orElseThrow();
-        String refunded = payment.money().format(payment.refunded());
+        String refunded =
+                payment.money().format(committed.books.standing(payment).refunded(payment));
         News now = new News("payment", id, payment.status(), refunded);
         boolean isNew = !told.equals(Optional.of(now));
         told = Optional.of(now);

@@ -4,6 +4,7 @@ import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.PaymentRejection;
+import io.windlass.features.payment.state.PaymentStanding;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.Seller;
@@ -52,12 +53,31 @@ public record RefundOrder(
                     ? repeated(state, refund)
                     : Outcome.refused(PaymentRejection.REFUND_EXISTS_DIFFERENT);
         }
-        if (!payment.get().isPaid()) {
-            return Outcome.refused(PaymentRejection.PAYMENT_NOT_PAID);
+        return refusal(
+                        state.books.standing(payment.get()),
+                        payment.get(),
+                        order.get(),
+                        refund.amount())
+                .map(Outcome::<Payments>refused)
+                .orElseGet(
+                        () -> Outcome.logged(new ShopEvent.OrderRefunded(this, refund.amount())));
+    }
+
+    /** A payment that is not paid may still hold a late charge whose refund has failed. */
+    private static Optional<PaymentRejection> refusal(
+            PaymentStanding standing, Payment payment, Order order, long units) {
+        if (!payment.isPaid() && standing.unallocated() <= 0) {
+            return Optional.of(PaymentRejection.PAYMENT_NOT_PAID);
         }
-        return refund.amount() > order.get().left()
-                ? Outcome.refused(PaymentRejection.REFUND_TOO_LARGE)
-                : Outcome.logged(new ShopEvent.OrderRefunded(this, refund.amount()));
+        long left = payment.isPaid() ? order.left() : standing.unallocated();
+        if (units <= left) {
+            return Optional.empty();
+        }
+        long disputed = standing.share(payment.orders().indexOf(order)).claims().disputed();
+        return Optional.of(
+                units <= left + disputed
+                        ? PaymentRejection.PAYMENT_DISPUTED
+                        : PaymentRejection.REFUND_TOO_LARGE);
     }
 
     /** Answers a repeated refund, and asks Stripe again if it was given up. */

@@ -25,7 +25,7 @@ public record RiskCalls(RiskReview review) {
         String body =
                 JsonText.of(
                         ListPayments.ListedPayment.of(
-                                committed.payments.find(review.id()).orElseThrow()));
+                                committed, committed.payments.find(review.id()).orElseThrow()));
         return new Effect<>(
                 "review " + review.id() + "/" + review.retry().attempts(),
                 new HttpCall(

@@ -4,6 +4,7 @@ import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.Payouts;
 import io.windlass.features.payment.state.PendingTransfer;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeTransfer;
@@ -66,26 +67,7 @@ public sealed interface SellerEvent extends PaymentEvent {
 
         @Override
         public void evolve(Payments state, Moment moment) {
-            Seller seller = seller(state);
-            state.sellers.put(seller.plus(0, -amount, 0));
-            state.payouts.put(payout(moment));
-            String destination = StripeTransfer.destination(state, seller.id());
-            if (cause.isStripe() && !destination.isEmpty()) {
-                Retry notYet = new Retry(0, moment.timeNanos(), Retry.NEVER);
-                state.transfers.put(new StripeTransfer(cause.id(), destination, notYet, ""));
-            }
-            state.ledger
-                    .entry(cause.id().tenant(), seller.money(), moment)
-                    .move(
-                            Ledger.PAYABLE + cause.sellerId(),
-                            Ledger.BANK + seller.money().code(),
-                            amount);
-        }
-
-        private Seller seller(Payments state) {
-            return state.sellers
-                    .find(new Seller.Id(cause.id().tenant(), cause.sellerId()))
-                    .orElseThrow();
+            new Payouts(state, moment).begin(payout(moment), cause.isStripe());
         }
 
         private Payout payout(Moment moment) {
@@ -104,12 +86,31 @@ public sealed interface SellerEvent extends PaymentEvent {
         }
     }
 
+    /** The payout that the next event begins has a provider. */
+    @Message(value = 0x07A8, format = 3)
+    record PayoutRequested(SellerCommand.RequestPayout cause) implements SellerEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            state.books.open(cause.id().tenant(), cause.psp(state));
+            new Payouts(state, moment).place(cause.id(), cause.psp(state), cause.isManual());
+        }
+    }
+
+    /** A payout failed before it left, because the provider had taken its money back. */
+    @Message(value = 0x07A9, format = 3)
+    record PayoutStopped(SellerCommand.EndPayout cause) implements SellerEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            new Payouts(state, moment).stop(cause.id());
+        }
+    }
+
     /** A payout without a Stripe transfer was completed. */
     @Message(value = 0x078B, format = 2)
     record PayoutEnded(SellerCommand.EndPayout cause) implements SellerEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
-            state.end(cause.id(), Payout.Status.PAID, moment);
+            new Payouts(state, moment).end(cause.id(), Payout.Status.PAID);
         }
     }
 

@@ -4,8 +4,10 @@ import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payment.Status;
 import io.windlass.features.payment.state.PaymentCommand;
+import io.windlass.features.payment.state.PaymentDetails;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Psp;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer;
@@ -21,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Commands of shops. */
 public sealed interface ShopCommand extends PaymentCommand {
@@ -49,7 +52,7 @@ public sealed interface ShopCommand extends PaymentCommand {
      * Opens a payment.
      *
      * @param token the secret part of the checkout URL
-     * @param secret the key that signs the sandbox's webhooks
+     * @param secret the key that signs the sandbox's webhooks; see {@link Psp#ofSecret}
      * @param isStripe whether the buyer pays at Stripe
      */
     @Message(value = 0x0702, version = 2, format = 2)
@@ -68,7 +71,9 @@ public sealed interface ShopCommand extends PaymentCommand {
 
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            return decide(state, moment, Optional.empty());
+            return state.details.contains(id)
+                    ? Outcome.refused(PaymentRejection.PAYMENT_EXISTS_DIFFERENT)
+                    : decide(state, moment, Optional.empty());
         }
 
         /** Decides as if the seller {@code added} existed. */
@@ -78,6 +83,14 @@ public sealed interface ShopCommand extends PaymentCommand {
                 return isSame(before.get())
                         ? PaymentCommand.done(state.shown(before.get(), moment.position()))
                         : Outcome.refused(PaymentRejection.PAYMENT_EXISTS_DIFFERENT);
+            }
+            Psp psp = state.stripe.psp(id.tenant(), psp());
+            if (psp != psp()) {
+                return new OpenPayment(id, buyer, orders, token, psp.marked(secret), true)
+                        .decide(state, moment, added);
+            }
+            if (psp == Psp.NONE) {
+                return Outcome.refused(PaymentRejection.NO_PROVIDER);
             }
             Set<String> ids = new HashSet<>();
             if (orders.isEmpty() || !orders.stream().allMatch(one -> ids.add(one.orderId()))) {
@@ -93,11 +106,26 @@ public sealed interface ShopCommand extends PaymentCommand {
                     .orElseGet(() -> checkRisk(state, moment, added));
         }
 
+        /**
+         * The provider that the node or the tenant has chosen; a guess for a secret of format 2.
+         */
+        Psp psp() {
+            return Psp.ofSecret(secret).orElse(isStripe ? Psp.STRIPE_TEST : Psp.SANDBOX);
+        }
+
+        private Outcome<Payments> opened(Payments state) {
+            ShopEvent opened = new ShopEvent.PaymentOpened(this);
+            return Psp.ofSecret(secret).isPresent() && state.books.lacks(id.tenant(), psp())
+                    ? new Outcome.Logged<>(
+                            List.of(new ModeEvent.ProviderFirstUsed(Opening.of(this)), opened))
+                    : Outcome.logged(opened);
+        }
+
         private Outcome<Payments> checkRisk(Payments state, Moment moment, Optional<Seller> added) {
             Denomination money = added.map(Seller::money).orElseGet(() -> money(state));
             Optional<String> rule = state.risks.brokenRule(made(money, moment));
             return rule.isEmpty()
-                    ? Outcome.logged(new ShopEvent.PaymentOpened(this))
+                    ? opened(state)
                     : Outcome.answered(
                             Answer.rejected(
                                     PaymentRejection.RISK_REJECTED,
@@ -156,7 +184,7 @@ public sealed interface ShopCommand extends PaymentCommand {
                     || !order.currency().equals(orders.get(0).currency())) {
                 return Optional.of(Outcome.refused(PaymentRejection.CURRENCY_MISMATCH));
             }
-            if (seller.get().isFull()) {
+            if (seller.get().isFull() || state.books.at(seller.get(), psp()).isFull()) {
                 return Optional.of(Outcome.refused(PaymentRejection.SELLER_FULL));
             }
             return amount(seller.get(), "amount", order.amount()) instanceof Read.Bad<Long> bad
@@ -188,6 +216,55 @@ public sealed interface ShopCommand extends PaymentCommand {
                     .find(new Seller.Id(id.tenant(), orders.get(0).sellerId()))
                     .orElseThrow()
                     .money();
+        }
+    }
+
+    /** Opens a payment that has descriptions, metadata or a cancel address. */
+    @Message(value = 0x071E, version = 2, format = 3)
+    record DescribePayment(OpenPayment opening, PaymentDetails details) implements ShopCommand {
+        @Override
+        public boolean isOpening() {
+            return true;
+        }
+
+        @Override
+        public int bytes() {
+            return 16_384;
+        }
+
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            if (state.payments.contains(opening.id) && !state.details(opening.id).equals(details)) {
+                return Outcome.refused(PaymentRejection.PAYMENT_EXISTS_DIFFERENT);
+            }
+            Outcome<Payments> outcome = opening.decide(state, moment, Optional.empty());
+            return outcome instanceof Outcome.Logged<Payments> logged
+                    ? new Outcome.Logged<>(
+                            Stream.concat(
+                                            Stream.of(
+                                                    new ShopEvent.PaymentDescribed(
+                                                            Opening.of(opening), details)),
+                                            logged.events().stream())
+                                    .toList())
+                    : outcome;
+        }
+    }
+
+    /** An {@link OpenPayment} inside an event that has only one version. */
+    record Opening(
+            Payment.Id id,
+            Payment.Buyer buyer,
+            List<Order.Wanted> orders,
+            String token,
+            String secret,
+            boolean isStripe) {
+        static Opening of(OpenPayment open) {
+            return new Opening(
+                    open.id, open.buyer, open.orders, open.token, open.secret, open.isStripe);
+        }
+
+        OpenPayment command() {
+            return new OpenPayment(id, buyer, orders, token, secret, isStripe);
         }
     }
 
@@ -223,7 +300,7 @@ public sealed interface ShopCommand extends PaymentCommand {
                 return Outcome.refused(PaymentRejection.PAYMENT_NOT_PAID);
             }
             return payment.order(id.orderId()).orElseThrow().isDelivered()
-                    ? PaymentCommand.done(ShopEvent.delivery(payment, id))
+                    ? PaymentCommand.done(ShopEvent.delivery(state, payment, id))
                     : Outcome.logged(new ShopEvent.OrderDelivered(this));
         }
     }

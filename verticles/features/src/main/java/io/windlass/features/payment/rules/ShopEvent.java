@@ -1,14 +1,13 @@
 package io.windlass.features.payment.rules;
 
 import io.windlass.features.payment.state.Income;
-import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentDetails;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Refund;
-import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Retry;
@@ -33,6 +32,7 @@ public sealed interface ShopEvent extends PaymentEvent {
                 boolean waits = state.risks.reviews.contains(cause.id());
                 state.sessions.put(StripeSession.of(cause.id(), waits ? first.done() : first));
             }
+            state.books.place(payment);
             payment.orders()
                     .forEach(
                             order ->
@@ -46,6 +46,21 @@ public sealed interface ShopEvent extends PaymentEvent {
         @Override
         public Answer answer(Payments state, Moment moment) {
             return Answer.created(state.shown(cause.made(state, moment), moment.position()));
+        }
+    }
+
+    /** The payment that the last event of this frame opens has details. */
+    @Message(value = 0x07A2, format = 3)
+    record PaymentDescribed(ShopCommand.Opening opening, PaymentDetails details)
+            implements ShopEvent {
+        @Override
+        public ShopCommand cause() {
+            return new ShopCommand.DescribePayment(opening.command(), details);
+        }
+
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            state.details.put(details);
         }
     }
 
@@ -66,7 +81,7 @@ public sealed interface ShopEvent extends PaymentEvent {
     }
 
     /**
-     * A buyer was refunded.
+     * A refund was booked and requested from the provider.
      *
      * @param amount minor units
      */
@@ -97,18 +112,8 @@ public sealed interface ShopEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             Payment payment = payment(state);
-            Order order = payment.order(cause.id().orderId()).orElseThrow();
-            Seller seller = state.seller(payment, order);
-            Order after = order.delivered(seller.fee());
-            long left = order.left();
-            long fee = after.fee();
-            state.payments.put(payment.with(after));
-            state.sellers.put(seller.plus(-left, left - fee, 0));
-            String pending = Ledger.PENDING + order.sellerId();
-            state.ledger
-                    .entry(cause.id().tenant(), payment.money(), moment)
-                    .move(pending, Ledger.PAYABLE + order.sellerId(), left - fee)
-                    .move(pending, Ledger.FEES + payment.money().code(), fee);
+            new Income(state, payment, moment)
+                    .deliver(payment.order(cause.id().orderId()).orElseThrow());
         }
 
         private Payment payment(Payments state) {
@@ -118,7 +123,7 @@ public sealed interface ShopEvent extends PaymentEvent {
 
         @Override
         public Answer answer(Payments state, Moment moment) {
-            return Answer.done(delivery(payment(state), cause.id()));
+            return Answer.done(delivery(state, payment(state), cause.id()));
         }
     }
 
@@ -127,19 +132,27 @@ public sealed interface ShopEvent extends PaymentEvent {
             Order.Id id,
             @Property(value = "Its payment.", example = "p-1") String paymentId,
             @Property(value = "The seller.", example = "s1") String sellerId,
-            @Property(value = "DELIVERED, or REFUNDED.", example = "DELIVERED") String status,
+            @Property(
+                            value = "DELIVERED, REFUNDED, DISPUTED or CHARGED_BACK.",
+                            example = "DELIVERED")
+                    String status,
             @Property(value = "The amount.", example = "30.00") String amount,
             @Property(value = "The fee on the unrefunded part.", example = "0.75") String fee)
             implements RecordDocument {}
 
     /** The answer for a delivered order. */
-    static Delivery delivery(Payment payment, Order.Id id) {
+    static Delivery delivery(Payments state, Payment payment, Order.Id id) {
         Order order = payment.order(id.orderId()).orElseThrow();
         return new Delivery(
                 id,
                 payment.id().paymentId(),
                 order.sellerId(),
-                order.status(true),
+                order.status(
+                        true,
+                        state.books
+                                .standing(payment)
+                                .share(payment.orders().indexOf(order))
+                                .claims()),
                 payment.money().format(order.amount()),
                 payment.money().format(order.fee()));
     }

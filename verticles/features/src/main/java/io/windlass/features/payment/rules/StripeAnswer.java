@@ -1,6 +1,7 @@
 package io.windlass.features.payment.rules;
 
 import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.Refunds;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.JsonMembers;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Optional;
  */
 public record StripeAnswer(boolean isDone, boolean isAbsent, boolean isRefused, String result) {
     /** The result while Stripe has a refund and has not completed it. */
-    public static final String PENDING = "pending at Stripe";
+    public static final String PENDING = Refunds.PENDING;
 
     private static final int BAD_REQUEST = 400;
 
@@ -65,6 +66,11 @@ public record StripeAnswer(boolean isDone, boolean isAbsent, boolean isRefused, 
 
     private static boolean hasFailed(JsonMembers object) {
         return List.of("failed", "canceled").contains(object.text("status").orElse(""));
+    }
+
+    /** The same answer for a request whose key Stripe still has, so that absence proves nothing. */
+    public StripeAnswer whileKeyLasts() {
+        return new StripeAnswer(isDone, false, isRefused, result);
     }
 
     private static StripeAnswer unknown(String result) {

@@ -4,6 +4,7 @@ import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.ProviderReport;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.StripeNews;
 import io.windlass.features.payment.state.StripeSession;
@@ -19,6 +20,9 @@ import java.util.Optional;
 public sealed interface StripeCommand extends PaymentCommand {
     /** The attempt number that marks a webhook. */
     int MESSAGE = -1;
+
+    /** The reason of a payment whose debit the bank has refused. */
+    String DEBIT_FAILED = "the debit has failed";
 
     /**
      * Records an answer or a webhook about a session.
@@ -41,16 +45,29 @@ public sealed interface StripeCommand extends PaymentCommand {
         public static NoteSession ofWebhook(Payment.Id id, String type, JsonMembers session) {
             StripeNews news = StripeNews.of(session);
             return type.equals("checkout.session.async_payment_failed")
-                    ? new NoteSession(
-                            id, MESSAGE, true, false, news.failed(), "the debit has failed")
+                    ? new NoteSession(id, MESSAGE, true, false, news.failed(), DEBIT_FAILED)
                     : new NoteSession(id, MESSAGE, true, false, news, "");
         }
 
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Optional<StripeSession> session = state.sessions.find(id);
-            return session.isPresent()
-                            && isNews(session.get(), state.payments.find(id).orElseThrow())
+            if (session.isEmpty()) {
+                return PaymentCommand.nothing();
+            }
+            Payment payment = state.payments.find(id).orElseThrow();
+            if (payment.isBooked()
+                    && attempt == MESSAGE
+                    && !reason.isEmpty()
+                    && session.get().sessionId().equals(news.sessionId())) {
+                ProviderReport failure =
+                        ProviderReport.ofCharge(
+                                ProviderReport.Kind.CHARGE_FAILED, "", "the debit came back");
+                return ReportCommand.NoteReports.of(state.stripe.feed(id), id, failure)
+                        .decide(state, moment);
+            }
+            return isNews(session.get(), payment)
+                            && !state.books.standing(payment).failure().isFailed()
                     ? Outcome.logged(new StripeEvent.SessionNoted(this))
                     : PaymentCommand.nothing();
         }
@@ -117,6 +134,10 @@ public sealed interface StripeCommand extends PaymentCommand {
     record ResumeTransfer(Payout.Id id) implements StripeCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
+            return decide(state);
+        }
+
+        Outcome<Payments> decide(Payments state) {
             Payout payout = state.payouts.find(id).orElseThrow();
             return payout.isStuck(state)
                     ? Outcome.logged(new StripeEvent.TransferResumed(this))

@@ -6,6 +6,10 @@ import io.windlass.features.payment.state.Payment.Status;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.Payouts;
+import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.Refunds;
+import io.windlass.features.payment.state.StripeRequest;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.features.payment.state.StripeSession.Refunding;
 import io.windlass.features.payment.state.StripeSession.Step;
@@ -28,6 +32,7 @@ public sealed interface StripeEvent extends PaymentEvent {
             Payment payment = state.payments.find(cause.id()).orElseThrow();
             StripeSession session =
                     state.sessions.find(cause.id()).orElseThrow().with(cause.news());
+            state.stripe.index(session);
             if (cause.news().isPaid()) {
                 state.sessions.put(session.with(Step.WATCH, session.retry().done()));
                 new Income(state, payment, moment).take("paid");
@@ -45,7 +50,14 @@ public sealed interface StripeEvent extends PaymentEvent {
         private void ask(Payments state, Payment payment, Moment moment, StripeSession session) {
             long now = moment.timeNanos();
             boolean isNone = cause.isRefused() && session.sessionId().isEmpty();
-            Retry next = isNone ? session.retry().done() : session.again(payment, now);
+            boolean isDebit =
+                    state.books.isOpen(payment.id().tenant())
+                            && (cause.news().isComplete() || payment.status() == Status.PROCESSING);
+            Retry again =
+                    isDebit
+                            ? StripeRequest.patiently(session.retry(), now)
+                            : session.again(payment, now);
+            Retry next = isNone ? session.retry().done() : again;
             state.sessions.put(session.with(nextStep(session, payment), next));
             if (isNone) {
                 state.fail(payment, reasonOr("Stripe has refused it"), moment);
@@ -56,7 +68,9 @@ public sealed interface StripeEvent extends PaymentEvent {
                                 now,
                                 reasonOr("Stripe does not explain it"),
                                 payment.retry().done()));
-            } else if (cause.news().isComplete() && payment.status() == Status.REQUIRES_ACTION) {
+            } else if (cause.news().isComplete()
+                    && (payment.status() == Status.REQUIRES_ACTION
+                            || (isDebit && payment.status() == Status.UNKNOWN))) {
                 state.payments.put(
                         payment.with(
                                 Status.PROCESSING,
@@ -88,15 +102,16 @@ public sealed interface StripeEvent extends PaymentEvent {
     record RefundNoted(StripeCommand.NoteRefund cause) implements StripeEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
+            Refund refund = state.refunds.find(cause.id()).orElseThrow();
             if (cause.isDone()) {
-                state.refunding.remove(cause.id());
+                new Refunds(state, moment).succeed(refund);
                 return;
             }
+            Refunding open = state.refunding.find(cause.id()).orElseThrow();
             Retry next =
-                    state.refunding
-                            .find(cause.id())
-                            .orElseThrow()
-                            .after(cause.isAbsent(), moment.timeNanos());
+                    state.books.standing(refund).providerId().isEmpty()
+                            ? open.after(cause.isAbsent(), moment.timeNanos())
+                            : StripeRequest.patiently(open.retry(), moment.timeNanos());
             state.refunding.put(new Refunding(cause.id(), next, cause.result()));
         }
     }
@@ -148,11 +163,10 @@ public sealed interface StripeEvent extends PaymentEvent {
             StripeTransfer transfer = state.transfers.find(cause.id()).orElseThrow();
             StripeAnswer answer = cause.answer();
             if (answer.isDone()) {
-                state.transfers.remove(cause.id());
-                state.end(cause.id(), Payout.Status.PAID, moment);
+                new Payouts(state, moment).transferred(cause.id());
             } else if (answer.isRefused()) {
                 state.transfers.put(transfer.with(transfer.retry().done(), answer.result()));
-                state.end(cause.id(), Payout.Status.FAILED, moment);
+                new Payouts(state, moment).end(cause.id(), Payout.Status.FAILED);
             } else {
                 state.transfers.put(
                         transfer.with(

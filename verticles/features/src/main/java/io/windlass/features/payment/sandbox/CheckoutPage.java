@@ -1,15 +1,18 @@
 package io.windlass.features.payment.sandbox;
 
-import io.windlass.features.payment.state.Card;
 import io.windlass.features.payment.state.CheckoutView;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payment.Status;
+import io.windlass.features.payment.state.PaymentDetails;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
+import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.protocol.PageAnswer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The page where a buyer pays at the sandbox: forms that work without scripts. */
 public final class CheckoutPage {
@@ -42,17 +45,17 @@ public final class CheckoutPage {
 
     /** The page as it is now, with a note for the buyer. */
     public static Optional<PageAnswer> of(Answer answer, String note) {
-        return show(answer, payment -> page(payment, 200, note, CARD_FORM));
+        return show(answer, view -> page(view, 200, note, CARD_FORM));
     }
 
     /** The confirmation form. */
     static Optional<PageAnswer> confirm(Answer answer) {
-        return show(answer, payment -> page(payment, 200, "", CONFIRM_FORM));
+        return show(answer, view -> page(view, 200, "", CONFIRM_FORM));
     }
 
     /** The status page of a payment that takes no card any more. */
-    public static PageAnswer state(Payment payment) {
-        return page(payment, 200, "", "");
+    public static PageAnswer state(CheckoutView view) {
+        return page(view, 200, "", "");
     }
 
     /** The page while the risk service decides, or Stripe creates its own page. */
@@ -64,12 +67,13 @@ public final class CheckoutPage {
     static Optional<PageAnswer> paid(Answer answer, Card card) {
         return show(
                 answer,
-                payment -> {
+                view -> {
+                    Payment payment = view.payment();
                     if (payment.status() == Status.REQUIRES_ACTION) {
-                        return page(payment, 200, DECLINED, CARD_FORM);
+                        return page(view, 200, DECLINED, CARD_FORM);
                     }
                     return card == Card.TIMES_OUT
-                            ? page(payment, 504, "The bank has not answered in time.", "")
+                            ? page(view, 504, "The bank has not answered in time.", "")
                             : new PageAnswer(
                                     303,
                                     PageAnswer.HTML,
@@ -79,36 +83,54 @@ public final class CheckoutPage {
     }
 
     /** Renders an answer; empty for failures of the node, which keep their JSON form. */
-    private static Optional<PageAnswer> show(Answer answer, Function<Payment, PageAnswer> page) {
+    private static Optional<PageAnswer> show(
+            Answer answer, Function<CheckoutView, PageAnswer> page) {
         if (answer instanceof Answer.Accepted accepted
                 && accepted.document() instanceof CheckoutView view) {
-            return Optional.of(view.isInReview() ? waiting() : page.apply(view.payment()));
+            return Optional.of(view.isInReview() ? waiting() : page.apply(view));
         }
         return answer instanceof Rejected rejected
-                ? Optional.of(
-                        html(
-                                rejected.rejection().status(),
-                                false,
-                                "<p>" + rejected.rejection().title() + ".</p>"))
+                ? Optional.of(refused(rejected.rejection()))
                 : Optional.empty();
     }
 
-    private static PageAnswer page(Payment payment, int status, String note, String form) {
+    /** The page of a refusal. */
+    public static PageAnswer refused(Rejection rejection) {
+        return html(rejection.status(), false, "<p>" + rejection.title() + ".</p>");
+    }
+
+    /** The descriptions of the payment and its orders. */
+    private static String goods(PaymentDetails details) {
+        return Stream.concat(Stream.of(details.description()), details.orderDescriptions().stream())
+                .filter(text -> !text.isEmpty())
+                .map(text -> "<p>" + escaped(text) + "</p>")
+                .collect(Collectors.joining());
+    }
+
+    private static PageAnswer page(CheckoutView view, int status, String note, String form) {
+        Payment payment = view.payment();
         String amount = payment.money().format(payment.amount()) + " " + payment.money().code();
         boolean isOpen = payment.status() == Status.REQUIRES_ACTION;
+        String cancelUrl = view.details().cancelUrl();
+        boolean hasPaid = payment.isPaid() || payment.isAwaited();
         return html(
                 status,
                 payment.isAwaited(),
                 "<h1>"
                         + amount
-                        + "</h1><p>Payment "
+                        + "</h1>"
+                        + goods(view.details())
+                        + "<p>Payment "
                         + escaped(payment.id().paymentId())
                         + "</p><p role=\"status\">"
                         + note
                         + "</p>"
                         + (isOpen ? form : "<p>The state is " + payment.status().word() + ".</p>")
                         + "<p><a href=\""
-                        + escaped(payment.buyer().returnUrl())
+                        + escaped(
+                                hasPaid || cancelUrl.isEmpty()
+                                        ? payment.buyer().returnUrl()
+                                        : cancelUrl)
                         + "\">Back to the shop</a></p>");
     }
 

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.sandbox;
 
+import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.PaymentSettings.Fault;
@@ -7,6 +8,8 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.PendingWebhook;
 import io.windlass.features.payment.state.Reconciliation;
+import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.WebhookEvents;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.HttpCall;
@@ -30,8 +33,8 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
     /** A payment has three webhooks, and each is in flight for two commits. */
     private static final int AT_ONCE = 400;
 
-    /** The largest payload of a webhook. */
-    private static final int NEWS_CHARS_MAX = 16 * 1024;
+    /** The largest payload of a webhook, less the room for a refund. */
+    private static final int NEWS_CHARS_MAX = 13 * 1024;
 
     private static final long SECOND = 1_000_000_000L;
 
@@ -87,8 +90,12 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
     }
 
     private Announcement news(PendingWebhook parcel) {
+        String event =
+                parcel.event().equals(WebhookEvents.REFUND_SUCCEEDED)
+                        ? WebhookEvents.PAYMENT_REFUNDED
+                        : parcel.event();
         return new Announcement(
-                parcel.tenant(), "payments-" + parcel.id(), parcel.event(), document(parcel));
+                parcel.tenant(), "payments-" + parcel.id(), event, document(parcel));
     }
 
     private Document document(PendingWebhook parcel) {
@@ -100,7 +107,40 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
             Reconciliation.Id id = new Reconciliation.Id(parcel.tenant(), parcel.subject());
             return committed.reconciliations.all.find(id).orElseThrow().shown();
         }
-        Payment.Shown shown = committed.shown(payment(parcel), parcel.id().toString());
+        if (parcel.event().startsWith("dispute.")) {
+            return committed
+                    .disputes
+                    .find(new Dispute.Id(parcel.tenant(), parcel.subject()))
+                    .orElseThrow()
+                    .shown(committed);
+        }
+        return parcel.event().startsWith("refund.")
+                ? refund(parcel)
+                : shown(payment(parcel), parcel);
+    }
+
+    /** A successful refund is announced as its payment, with the refund in it. */
+    private Document refund(PendingWebhook parcel) {
+        Refund refund =
+                committed
+                        .refunds
+                        .find(new Refund.Id(parcel.tenant(), parcel.subject()))
+                        .orElseThrow();
+        Refund.Shown shown = refund.shown(committed);
+        if (parcel.event().equals(WebhookEvents.REFUND_FAILED)) {
+            return shown;
+        }
+        Document payment = shown(committed.payments.find(refund.payment()).orElseThrow(), parcel);
+        return out -> {
+            payment.write(out);
+            out.text("refund_id", refund.id().refundId());
+            out.text("order_id", shown.orderId());
+            out.object("refund", shown);
+        };
+    }
+
+    private Document shown(Payment payment, PendingWebhook parcel) {
+        Payment.Shown shown = committed.shown(payment, parcel.id().toString());
         return JsonText.of(shown).length() > NEWS_CHARS_MAX ? shown.summary() : shown;
     }
 

@@ -1,11 +1,13 @@
 package io.windlass.features.payment.sandbox;
 
+import io.windlass.features.payment.rules.Home;
 import io.windlass.features.payment.rules.PaymentQuestion;
-import io.windlass.features.payment.state.Card;
-import io.windlass.features.payment.state.Home;
+import io.windlass.features.payment.state.CheckoutView;
 import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Psp;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.endpoint.Endpoint.Method;
@@ -14,6 +16,7 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.protocol.PageAnswer;
 import io.windlass.kernel.protocol.PageRequest;
+import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.record.RecordEndpoint;
 import java.util.List;
 import java.util.Map;
@@ -32,26 +35,32 @@ public final class PaymentPages {
 
     private PaymentPages() {}
 
-    public static List<Page<Payments>> all() {
+    public static List<Page<Payments>> all(PaymentSettings settings) {
+        boolean isOn = settings.psp() == Psp.SANDBOX;
+        Page.Reader<Payments> refusing =
+                request -> new Page.Reading<>(off(), answer -> CheckoutPage.of(answer, ""));
         return List.of(
                 new Page<>(
                         Method.GET,
                         CHECKOUT,
                         Page.About.of("Shows the buyer's page of the sandbox", HTML),
                         Optional.empty(),
-                        PaymentPages::show),
+                        request -> show(request, isOn)),
                 new Page<>(
                         Method.POST,
                         CHECKOUT,
                         Page.About.of("Pays in the sandbox: a form with card_number", HTML),
                         Optional.empty(),
-                        PaymentPages::pay),
+                        isOn ? PaymentPages::pay : refusing),
                 new Page<>(
                         Method.POST,
                         PaymentSettings.WEBHOOKS,
                         new Page.About("Receives a webhook of the sandbox", JSON, JSON, List.of()),
                         Optional.empty(),
-                        PaymentPages::notice));
+                        isOn
+                                ? PaymentPages::notice
+                                : request ->
+                                        new Page.Reading<>(off(), answer -> Optional.empty())));
     }
 
     private static int tenant(String token) {
@@ -59,9 +68,39 @@ public final class PaymentPages {
         return parts.matches() ? Integer.parseInt(parts.group(1)) : 0;
     }
 
-    private static Page.Reading<Payments> show(PageRequest request) {
-        String token = request.path().get(0);
-        return new Page.Reading<>(ask(token), answer -> CheckoutPage.of(answer, ""));
+    /** The verb of the sandbox's requests while the node has another provider. */
+    public static Verb.Ask<Payments> off() {
+        return new Verb.Ask<>(
+                RecordEndpoint.result(Payment.Shown.class),
+                request ->
+                        Read.good(
+                                Home.ask(
+                                        request.tenant(),
+                                        (committed, now) ->
+                                                new Finding.Found<>(
+                                                        Answer.rejected(
+                                                                PaymentRejection.SANDBOX_OFF)))));
+    }
+
+    /** A hotel cannot know that its tenant has an account at Stripe, and sends its guests here. */
+    private static Page.Reading<Payments> show(PageRequest request, boolean isOn) {
+        return new Page.Reading<>(
+                ask(request.path().get(0)),
+                answer -> {
+                    if (answer instanceof Answer.Accepted accepted
+                            && accepted.document() instanceof CheckoutView view
+                            && view.isStripe()) {
+                        return Optional.of(
+                                new PageAnswer(
+                                        303,
+                                        PageAnswer.HTML,
+                                        Map.of("Location", view.shown().checkoutUrl()),
+                                        ""));
+                    }
+                    return isOn
+                            ? CheckoutPage.of(answer, "")
+                            : Optional.of(CheckoutPage.refused(PaymentRejection.SANDBOX_OFF));
+                });
     }
 
     public static Verb.Ask<Payments> ask(String token) {

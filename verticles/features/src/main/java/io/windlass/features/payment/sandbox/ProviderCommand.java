@@ -1,7 +1,6 @@
 package io.windlass.features.payment.sandbox;
 
 import io.windlass.base.wire.Hmac;
-import io.windlass.features.payment.state.Card;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payment.Status;
 import io.windlass.features.payment.state.PaymentCommand;
@@ -35,6 +34,10 @@ public sealed interface ProviderCommand extends PaymentCommand {
                 return Outcome.refused(PaymentRejection.CHECKOUT_NOT_FOUND);
             }
             Payment payment = found.get();
+            if (!state.sessions.contains(payment.id())
+                    && state.stripe.accounts.contains(payment.id().tenant())) {
+                return Outcome.refused(PaymentRejection.SANDBOX_OFF);
+            }
             if (payment.checkout().isCharged()) {
                 return PaymentCommand.done(state.view(payment, moment));
             }

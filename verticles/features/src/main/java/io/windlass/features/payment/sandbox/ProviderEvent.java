@@ -1,6 +1,5 @@
 package io.windlass.features.payment.sandbox;
 
-import io.windlass.features.payment.state.Card;
 import io.windlass.features.payment.state.Income;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payment.Status;
@@ -91,6 +90,13 @@ public sealed interface ProviderEvent extends PaymentEvent {
                 state.payments.put(
                         payment.with(payment.status(), now, "asked", payment.retry().done()));
                 state.askStripe(cause.id(), StripeSession.Step.WATCH, moment);
+            } else if (!state.sandboxCharge(cause.id()).queued().isEmpty()) {
+                state.payments.put(
+                        payment.with(
+                                payment.status(),
+                                now,
+                                "the debit is running",
+                                payment.retry().done()));
             } else if (payment.checkout().isCharged()) {
                 new Income(state, payment, moment).take("paid, as the provider says when asked");
             } else {

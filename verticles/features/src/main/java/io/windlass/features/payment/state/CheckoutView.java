@@ -10,9 +10,16 @@ import io.windlass.kernel.answer.DocumentWriter;
  * @param shown the JSON answer
  * @param providerUrl the URL of Stripe's page; empty until it is known
  * @param isInReview whether the risk service has yet to decide
+ * @param details the words for the page
+ * @param isStripe whether the buyer pays at Stripe
  */
 public record CheckoutView(
-        Payment payment, Payment.Shown shown, String providerUrl, boolean isInReview)
+        Payment payment,
+        Payment.Shown shown,
+        String providerUrl,
+        boolean isInReview,
+        PaymentDetails details,
+        boolean isStripe)
         implements Document {
     @Override
     public void write(DocumentWriter out) {

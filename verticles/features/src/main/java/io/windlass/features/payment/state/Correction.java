@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
@@ -56,7 +57,10 @@ public record Correction(Id id, long total, long sequence) {
                 .filter(
                         payment ->
                                 mismatch.kind() == Mismatch.Kind.STATUS && mismatch.wasUnbooked())
-                .filter(payment -> !payment.isBooked());
+                .filter(
+                        payment ->
+                                !payment.isBooked()
+                                        && !state.books.standing(payment).failure().isFailed());
     }
 
     /** Books the part of a difference that is still open. Called by events only. */
@@ -83,12 +87,27 @@ public record Correction(Id id, long total, long sequence) {
         move(state, mismatch, Ledger.PROVIDER + id.currency, total - corrected, moment);
     }
 
+    /** Takes a correction of format 2 out of the differences. Called by events only. */
+    static void release(Payments state, Id id, Denomination money, Purpose purpose, Moment moment) {
+        long total = state.reconciliations.corrections.find(id).map(Correction::total).orElse(0L);
+        if (total != 0) {
+            state.reconciliations.corrections.put(new Correction(id, 0, moment.sequence()));
+            state.ledger
+                    .entry(new Accounts(id.tenant, Psp.NONE, false), money, purpose, moment)
+                    .move(Ledger.DIFFERENCES + id.currency, Ledger.PROVIDER + id.currency, total);
+        }
+    }
+
     /** Opens the accounts first: the file may have a currency that no seller uses. */
     private static void move(
             Payments state, Mismatch mismatch, String from, long amount, Moment moment) {
         int tenant = mismatch.id().tenant();
         String to = Ledger.DIFFERENCES + mismatch.money().code();
         state.ledger.open(tenant, List.of(from, to), mismatch.money(), moment);
-        state.ledger.entry(tenant, mismatch.money(), moment).move(from, to, amount);
+        Purpose purpose =
+                Purpose.of("correction", "reconciliation_id", mismatch.id().reconciliationId());
+        state.ledger
+                .entry(new Accounts(tenant, Psp.NONE, false), mismatch.money(), purpose, moment)
+                .move(from, to, amount);
     }
 }

@@ -70,6 +70,22 @@ public final class GroupIndex<R> implements RecordFollower<R> {
         return rows;
     }
 
+    /**
+     * The number of the {@code count}th row from {@code from} on; the highest one if it is missing.
+     */
+    public long end(long group, long from, int count) {
+        return range(group, from, Long.MAX_VALUE).stream()
+                .skip(count - 1L)
+                .findFirst()
+                .map(Slot::order)
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** The number that a row is sorted by. */
+    public long orderOf(R row) {
+        return orderOf.applyAsLong(row);
+    }
+
     /** One row for each pair of group and number. */
     public List<R> distinct() {
         List<R> rows = new ArrayList<>();

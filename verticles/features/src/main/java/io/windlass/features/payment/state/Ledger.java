@@ -5,8 +5,11 @@ import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.TableSource;
 import java.util.List;
 
 /**
@@ -35,6 +38,13 @@ public final class Ledger {
     public static final String FEES = "fees:";
     public static final String BANK = "bank:";
     public static final String DIFFERENCES = "differences:";
+    public static final String COSTS = "costs:";
+    public static final String SETTLED = "settled:";
+    public static final String TRANSFERRED = "transferred:";
+    public static final String EXCHANGE = "exchange:";
+    public static final String UNALLOCATED = "unallocated:";
+
+    static final List<RowType<?>> TABLES = List.of(Opened.ROWS, Explained.ROWS);
 
     /** Refused transfers are retried without end. */
     private static final Retry.Plan PLAN =
@@ -42,11 +52,36 @@ public final class Ledger {
                     5_000_000_000L, 3_600_000_000_000L, Integer.MAX_VALUE, Long.MAX_VALUE / 2);
 
     private final Records<PendingTransfer.Id, PendingTransfer> postings;
+    private final Records<Opened.Id, Opened> opened;
+    private final Records<PendingTransfer.Id, Explained> purposes;
     private final Channels channels;
+    private final Books books;
 
-    Ledger(Records<PendingTransfer.Id, PendingTransfer> postings, Channels channels) {
+    /** An account that was opened by its first transfer; its name lacks {@link #PREFIX}. */
+    public record Opened(Id id, Denomination money) {
+        public static final RecordTable<Id, Opened> ROWS =
+                RecordTable.of("payment-accounts", Id.class, Opened.class);
+
+        /** Names an account. */
+        public record Id(int tenant, String account) {}
+    }
+
+    /** The purpose of a transfer that the wallet has not made yet. */
+    record Explained(PendingTransfer.Id id, Purpose purpose) {
+        static final RecordTable<PendingTransfer.Id, Explained> ROWS =
+                RecordTable.of("payment-purposes", PendingTransfer.Id.class, Explained.class);
+    }
+
+    Ledger(
+            TableSource source,
+            Records<PendingTransfer.Id, PendingTransfer> postings,
+            Channels channels,
+            Books books) {
         this.postings = postings;
+        this.opened = Opened.ROWS.in(source);
+        this.purposes = Explained.ROWS.in(source);
         this.channels = channels;
+        this.books = books;
     }
 
     /** The accounts of a seller and of its currency, without {@link #PREFIX}. */
@@ -70,34 +105,55 @@ public final class Ledger {
         }
     }
 
-    /** Starts the transfers of an event. An event calls this at most once. */
-    public Entry entry(int tenant, Denomination money, Moment moment) {
-        return new Entry(tenant, money, moment);
+    /** Starts transfers within one set of accounts. */
+    public Entry entry(Accounts accounts, Denomination money, Purpose purpose, Moment moment) {
+        return new Entry(accounts, money, purpose, moment);
     }
 
-    /** The transfers of one event, numbered from 0. */
-    public final class Entry {
-        private final int tenant;
-        private final Denomination money;
-        private final Moment moment;
-        private int count;
+    /** Moves each balance of a position to the account of the same name in another set. */
+    void move(Position position, Accounts to, Purpose purpose, Moment moment) {
+        Accounts from = position.accounts();
+        Entry entry = entry(from, position.money(), purpose, moment);
+        position.balances()
+                .forEach(
+                        (account, amount) ->
+                                entry.post(from.name(account), to.name(account), amount));
+    }
 
-        private Entry(int tenant, Denomination money, Moment moment) {
-            this.tenant = tenant;
+    /** Transfers with one purpose. Those of an event are numbered from 0. */
+    public final class Entry {
+        private final Accounts accounts;
+        private final Denomination money;
+        private final Purpose purpose;
+        private final Moment moment;
+
+        private Entry(Accounts accounts, Denomination money, Purpose purpose, Moment moment) {
+            this.accounts = accounts;
             this.money = money;
+            this.purpose = purpose;
             this.moment = moment;
         }
 
         /** Moves an amount; nothing if it is 0, and the other way if it is negative. */
         public Entry move(String from, String to, long amount) {
+            post(accounts.name(from), accounts.name(to), amount);
+            return this;
+        }
+
+        private void post(String from, String to, long amount) {
             if (amount < 0) {
-                return move(to, from, -amount);
-            }
-            if (amount > 0) {
+                post(to, from, -amount);
+            } else if (amount > 0) {
+                PendingTransfer.Id id = freeId();
+                if (books.isOpen(accounts.tenant())) {
+                    openOnce(from);
+                    openOnce(to);
+                    purposes.put(new Explained(id, purpose));
+                }
                 send(
                         new PendingTransfer(
-                                new PendingTransfer.Id(moment.sequence(), count++),
-                                tenant,
+                                id,
+                                accounts.tenant(),
                                 from,
                                 to,
                                 amount,
@@ -105,13 +161,47 @@ public final class Ledger {
                                 new Retry(0, moment.timeNanos(), Retry.NEVER)),
                         moment);
             }
-            return this;
+        }
+
+        /** A binary search, since one event may order thousands of transfers. */
+        private PendingTransfer.Id freeId() {
+            int taken = -1;
+            int free = 0;
+            while (isTaken(free)) {
+                taken = free;
+                free = 2 * free + 1;
+            }
+            while (free - taken > 1) {
+                int middle = (taken + free) / 2;
+                if (isTaken(middle)) {
+                    taken = middle;
+                } else {
+                    free = middle;
+                }
+            }
+            return new PendingTransfer.Id(moment.sequence(), free);
+        }
+
+        private boolean isTaken(int index) {
+            return postings.contains(new PendingTransfer.Id(moment.sequence(), index));
+        }
+
+        /** The plain accounts of a seller were opened with it. */
+        private void openOnce(String account) {
+            Opened.Id id = new Opened.Id(accounts.tenant(), account);
+            if (!account.startsWith(PENDING)
+                    && !account.startsWith(PAYABLE)
+                    && !opened.contains(id)) {
+                opened.put(new Opened(id, money));
+                open(accounts.tenant(), List.of(account), money, moment);
+            }
         }
     }
 
     /** Orders a transfer, for the first time or again. */
     public void send(PendingTransfer posting, Moment moment) {
         postings.put(posting);
+        Purpose purpose = purposes.find(posting.id()).map(Explained::purpose).orElse(Purpose.NONE);
         new TransferOrder(
                         SETTLE_TRANSFER,
                         posting.id().toString(),
@@ -121,13 +211,16 @@ public final class Ledger {
                         party(posting.to(), moment),
                         posting.amount(),
                         posting.money().currency())
-                .send(channels, moment);
+                .send(channels, moment, purpose.line(), purpose.labels());
     }
 
     /** Notes the outcome of an order. */
     public void settle(PendingTransfer.Id id, boolean isDone, Moment moment) {
         if (isDone) {
             postings.remove(id);
+            if (purposes.contains(id)) {
+                purposes.remove(id);
+            }
         } else {
             PendingTransfer refused = postings.find(id).orElseThrow();
             postings.put(refused.with(refused.retry().again(moment.timeNanos(), PLAN)));

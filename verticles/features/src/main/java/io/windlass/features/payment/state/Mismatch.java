@@ -108,11 +108,20 @@ public record Mismatch(
 
     /** The entry that it is about. Refunds show negative amounts. */
     SettlementItem.Id entry() {
-        boolean isRefund = ours.startsWith("-") || theirs.startsWith("-");
-        return SettlementItem.Id.of(
-                id.tenant(),
-                isRefund ? SettlementItem.Kind.REFUND : SettlementItem.Kind.CHARGE,
-                reference);
+        return SettlementItem.Id.of(id.tenant(), entryKind(), reference);
+    }
+
+    SettlementItem.Kind entryKind() {
+        return ours.startsWith("-") || theirs.startsWith("-")
+                ? SettlementItem.Kind.REFUND
+                : SettlementItem.Kind.CHARGE;
+    }
+
+    /** The signed minor units of the entry at the provider; 0 if it is missing or has failed. */
+    public long theirUnits() {
+        return theirs.isEmpty() || theirs.endsWith(FAILED)
+                ? 0
+                : Long.parseLong(theirs.substring(0, theirs.indexOf(' ')).replace(".", ""));
     }
 
     /** Whether our book lacked the entry at the time of the comparison. */

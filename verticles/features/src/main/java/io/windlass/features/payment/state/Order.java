@@ -6,11 +6,12 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Tenant;
+import java.util.Optional;
 
 /**
  * The part of a payment that goes to one seller.
  *
- * @param refunded the refunded part of the amount
+ * @param refunded the part of the amount that refunds and {@link Claims} have taken
  * @param fee the fee taken at delivery, less its refunded part
  * @param rate the seller's fee rate at delivery, in hundredths of a percent
  */
@@ -53,23 +54,34 @@ public record Order(
     }
 
     /** An order as clients see it. */
-    record Shown(
+    public record Shown(
             @Property(value = "The order.", example = "o-1") String orderId,
             @Property(value = "The seller.", example = "s1") String sellerId,
             @Property(value = "The amount.", example = "30.00") String amount,
-            @Property(value = "OPEN, PAID, DELIVERED or REFUNDED.", example = "PAID") String status,
-            @Property(value = "The refunded amount.", example = "0.00") String refunded) {}
+            @Property(
+                            value = "OPEN, PAID, DELIVERED, REFUNDED, DISPUTED or CHARGED_BACK.",
+                            example = "PAID")
+                    String status,
+            @Property(value = "The refunded amount.", example = "0.00") String refunded,
+            @Property(value = "The sum of its failed refunds.", example = "0.00")
+                    String refundsFailed,
+            Claims.Shown claims,
+            @Property(value = "The goods in words.", example = "A book", omitted = true)
+                    Optional<String> description) {}
 
     public long left() {
         return amount - refunded;
     }
 
-    public String status(boolean isPaid) {
+    public String status(boolean isPaid, Claims claims) {
         if (!isPaid) {
             return "OPEN";
         }
+        if (claims.disputed() > 0) {
+            return "DISPUTED";
+        }
         if (left() == 0) {
-            return "REFUNDED";
+            return claims.lost() > 0 ? "CHARGED_BACK" : "REFUNDED";
         }
         return isDelivered ? "DELIVERED" : "PAID";
     }

@@ -19,4 +19,9 @@ public record Orderer(Payment.Id id, int from, int answer, String subject) {
     void tell(Channels channels, Moment moment, News news) {
         new PaymentOutcome(subject, news, 0, 0).send(channels, moment, from, answer);
     }
+
+    void tellLater(Channels channels, Moment moment, News news, long amount) {
+        new PaymentOutcome(subject, news, 0, amount)
+                .send(channels, moment, from, answer + PaymentOutcome.LATER);
+    }
 }

@@ -55,7 +55,7 @@ public record Payment(
      * The page where a payment is made.
      *
      * @param token the secret part of the page's URL
-     * @param secret the key that signs the sandbox's webhooks
+     * @param secret the key that signs the sandbox's webhooks; see {@link Psp#ofSecret}
      * @param isCharged whether the provider has taken the money
      * @param chargedAtNanos the time of the charge
      */
@@ -96,7 +96,7 @@ public record Payment(
         PROCESSING(2),
         /** The provider confirmed the charge. */
         SUCCEEDED(3),
-        /** The time to pay ran out, or the payment was refused. */
+        /** The time to pay ran out, the payment was refused, or its charge has failed later. */
         FAILED(4),
         /** The shop cancelled the payment. */
         CANCELLED(5),
@@ -143,9 +143,10 @@ public record Payment(
             @Property(value = "The refunded amount.", example = "0.00") String refunded,
             @Property("The orders.") List<Order.Shown> orders,
             @Property("The latest results, oldest first.") List<ShownAttempt> attempts,
+            PaymentView.More more,
             @Property(value = "The log position of this answer.", example = "1:17") String position)
             implements RecordDocument {
-        /** A copy without its lists, which can be long. */
+        /** A copy without its lists and its metadata, which can be long. */
         public Shown summary() {
             return new Shown(
                     id,
@@ -158,6 +159,7 @@ public record Payment(
                     refunded,
                     List.of(),
                     List.of(),
+                    more.withoutMetadata(),
                     position);
         }
     }
@@ -174,7 +176,7 @@ public record Payment(
         return status == Status.SUCCEEDED;
     }
 
-    /** The refunded amount. */
+    /** The amount that refunds and claims have taken from the orders. */
     public long refunded() {
         return orders.stream().mapToLong(Order::refunded).sum();
     }
@@ -191,6 +193,10 @@ public record Payment(
 
     public boolean isAwaited() {
         return status == Status.PROCESSING || status == Status.UNKNOWN;
+    }
+
+    public List<String> orderIds() {
+        return orders.stream().map(Order::orderId).toList();
     }
 
     public Optional<Order> order(String orderId) {

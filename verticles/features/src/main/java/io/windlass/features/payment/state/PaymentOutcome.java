@@ -22,6 +22,9 @@ import java.util.stream.Stream;
  * @param amount the refund in minor units
  */
 public record PaymentOutcome(String subject, News news, int refusal, long amount) {
+    /** Later news need format 3, so they go to the orderer's command {@code answer + LATER}. */
+    public static final int LATER = 0x10;
+
     private static final StoredCodes<News> CODES = StoredCodes.of(News.class);
 
     /** The kinds of outcome. */
@@ -35,7 +38,17 @@ public record PaymentOutcome(String subject, News news, int refusal, long amount
         /** The payment failed or was cancelled. */
         ENDED(4),
         /** The payment was cancelled or refunded as ordered. */
-        GIVEN_BACK(5);
+        GIVEN_BACK(5),
+        /** The provider has not confirmed a refund. This and the following are later news. */
+        REFUND_PENDING(6),
+        /** The provider has confirmed a refund. */
+        REFUND_SUCCEEDED(7),
+        /** A refund has failed. */
+        REFUND_FAILED(8),
+        /** The charge is disputed; PAID follows if the dispute is won. */
+        DISPUTED(9),
+        /** The charge was taken back for good. */
+        CHARGED_BACK(10);
 
         private final int code;
 

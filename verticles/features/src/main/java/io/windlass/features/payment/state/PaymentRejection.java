@@ -30,7 +30,17 @@ public enum PaymentRejection implements Rejection {
     PAYMENT_IN_REVIEW(1_722, 409, Retry.LATER, "The risk service has not approved the payment yet"),
     REFUND_NOT_FOUND(1_723, 404, Retry.NEVER, "There is no refund with this id"),
     MISMATCH_OUTDATED(1_724, 409, Retry.NEVER, "The account was corrected since: reconcile again"),
-    DAY_TOO_LARGE(1_725, 422, Retry.NEVER, "The day has over 100,000 entries, too many for a file");
+    DAY_TOO_LARGE(1_725, 422, Retry.NEVER, "The day has over 100,000 entries, too many for a file"),
+    NO_PROVIDER(1_726, 409, Retry.NEVER, "There is no payment provider"),
+    SANDBOX_OFF(1_727, 409, Retry.NEVER, "The sandbox is not the payment provider"),
+    PAYMENT_DISPUTED(1_728, 422, Retry.LATER, "A dispute has taken the money of this refund"),
+    SELLER_HAS_NO_ACCOUNT(
+            1_729,
+            422,
+            Retry.NEVER,
+            "The seller has no stripe_account: set one, or pay by hand and send manual"),
+    DISPUTE_NOT_FOUND(1_730, 404, Retry.NEVER, "There is no dispute with this id"),
+    SIMULATION_IMPOSSIBLE(1_731, 409, Retry.NEVER, "This cannot happen to the payment now");
 
     private final Terms terms;
 

@@ -5,6 +5,7 @@ import java.time.LocalTime;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -13,9 +14,12 @@ import java.util.function.Supplier;
  * @param origin the node's address for buyers, without a slash at the end
  * @param sandboxWebhooks the URL for the sandbox's webhooks; empty for this node
  * @param faults the faults of the sandbox
- * @param stripe the Stripe account; without a key the sandbox is used
+ * @param stripe the node's Stripe account
  * @param nightly the UTC time at which the previous day is reconciled; empty for never
  * @param entropy the source of tokens and secrets
+ * @param hasSandbox whether the sandbox is the provider if there is no Stripe account
+ * @param isUpgraded whether the cluster writes format 3; until then requests become released
+ *     commands
  */
 public record PaymentSettings(
         Supplier<String> origin,
@@ -23,7 +27,23 @@ public record PaymentSettings(
         Set<Fault> faults,
         Stripe stripe,
         Optional<LocalTime> nightly,
-        Entropy entropy) {
+        Entropy entropy,
+        boolean hasSandbox,
+        BooleanSupplier isUpgraded) {
+    /** Settings with the sandbox as the default, in the newest format. */
+    public PaymentSettings(
+            Supplier<String> origin,
+            String sandboxWebhooks,
+            Set<Fault> faults,
+            Stripe stripe,
+            Optional<LocalTime> nightly,
+            Entropy entropy) {
+        this(origin, sandboxWebhooks, faults, stripe, nightly, entropy, true, () -> true);
+    }
+
+    /** The format from which on {@code isUpgraded} holds. */
+    public static final int FORMAT = 3;
+
     /** The longest return URL. */
     public static final int URL_CHARS_MAX = 500;
 
@@ -54,13 +74,21 @@ public record PaymentSettings(
      * @param url of its API, without a slash at the end
      * @param key the secret API key; empty for none
      * @param webhookSecret the key that signs its webhooks
+     * @param owner the tenant that books the account's entries of no payment, such as bank payouts
+     * @param pollSeconds the longest pause between two readings of the balance transactions
      */
-    public record Stripe(String url, String key, String webhookSecret) {
+    public record Stripe(String url, String key, String webhookSecret, int owner, int pollSeconds) {
         /** No account. */
-        public static final Stripe NONE = new Stripe("", "", "");
+        public static final Stripe NONE = new Stripe("", "", "", 0, 300);
 
         public boolean isUsed() {
             return !key.isEmpty();
+        }
+
+        /** Leaves out the secrets. */
+        @Override
+        public String toString() {
+            return "Stripe[url=" + url + "]";
         }
     }
 
@@ -86,12 +114,24 @@ public record PaymentSettings(
 
     /** Draws the credentials of a new checkout page. */
     public Ticket ticket(int tenant) {
-        return new Ticket(tenant + "-" + word(), word(), stripe.isUsed());
+        String token = tenant + "-" + word();
+        boolean isMarked = isUpgraded.getAsBoolean() || psp() == Psp.NONE;
+        return new Ticket(token, isMarked ? psp().marked(word()) : word(), stripe.isUsed());
+    }
+
+    /** The provider of the tenants that have no account of their own. */
+    public Psp psp() {
+        if (stripe.isUsed()) {
+            return Psp.ofKey(stripe.key(), false);
+        }
+        return hasSandbox ? Psp.SANDBOX : Psp.NONE;
     }
 
     /** The address of a buyer's page. */
     public String page(String token, boolean isStripe) {
-        return origin.get() + (isStripe ? "/checkout/" : "/sandbox/checkout/") + token;
+        return origin.get()
+                + (isStripe || psp() == Psp.NONE ? "/checkout/" : "/sandbox/checkout/")
+                + token;
     }
 
     /** 128 random bits. */

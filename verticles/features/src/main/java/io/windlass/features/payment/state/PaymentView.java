@@ -1,14 +1,40 @@
 package io.windlass.features.payment.state;
 
 import io.windlass.base.wire.Timestamps;
+import io.windlass.features.wallet.orders.Labels;
 import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.Property;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Converts a payment to its answer. */
-final class PaymentView {
+public final class PaymentView {
     private PaymentView() {}
 
-    static Payment.Shown of(Payment payment, String checkoutUrl, String position) {
+    /** The members of a payment beyond its course: its details, and the provider's later word. */
+    public record More(
+            Psp.Shown psp,
+            Claims.Shown claims,
+            @Property(
+                            value = "The provider's fees, if they are in this currency.",
+                            example = "1.17")
+                    String providerFee,
+            @Property(value = "The purchase in words.", example = "Two books", omitted = true)
+                    Optional<String> description,
+            @Property(
+                            value = "Your own strings.",
+                            example = "{\"cart\":\"c-1\"}",
+                            type = Labels.LabelsType.class,
+                            omitted = true)
+                    Optional<Labels> metadata) {
+        More withoutMetadata() {
+            return new More(psp, claims, providerFee, description, Optional.empty());
+        }
+    }
+
+    static Payment.Shown of(Payments state, Payment payment, String checkoutUrl, String position) {
+        PaymentStanding standing = state.books.standing(payment);
+        PaymentDetails details = state.details(payment.id());
         return new Payment.Shown(
                 payment.id(),
                 payment.status(),
@@ -17,19 +43,38 @@ final class PaymentView {
                 payment.buyer().buyer(),
                 checkoutUrl,
                 Timestamps.format(payment.checkout().expiresAtNanos()),
-                payment.money().format(payment.refunded()),
-                payment.orders().stream().map(order -> order(payment, order)).toList(),
+                payment.money().format(standing.refunded(payment)),
+                IntStream.range(0, payment.orders().size())
+                        .mapToObj(index -> order(payment, index, standing, details))
+                        .toList(),
                 payment.attempts().stream().map(PaymentView::attempt).toList(),
+                more(payment, standing, details),
                 position);
     }
 
-    private static Order.Shown order(Payment payment, Order order) {
+    public static More more(Payment payment, PaymentStanding standing, PaymentDetails details) {
+        return new More(
+                standing.psp().shown(),
+                standing.claims().shown(payment.money()),
+                payment.money().format(standing.fee()),
+                details.describe(),
+                Optional.of(details.metadata()).filter(labels -> !labels.equals(Labels.NONE)));
+    }
+
+    /** The order at {@code index} as clients see it. */
+    public static Order.Shown order(
+            Payment payment, int index, PaymentStanding standing, PaymentDetails details) {
+        Order order = payment.orders().get(index);
+        PaymentStanding.Share share = standing.share(index);
         return new Order.Shown(
                 order.orderId(),
                 order.sellerId(),
                 payment.money().format(order.amount()),
-                order.status(payment.isPaid()),
-                payment.money().format(order.refunded()));
+                order.status(payment.isPaid(), share.claims()),
+                payment.money().format(standing.refunded(payment, index)),
+                payment.money().format(share.failedRefunds()),
+                share.claims().shown(payment.money()),
+                details.describe(index));
     }
 
     private static Payment.ShownAttempt attempt(Payment.Attempt attempt) {

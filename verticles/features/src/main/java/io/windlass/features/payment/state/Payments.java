@@ -26,8 +26,8 @@ public final class Payments implements ChannelState {
     public static final ChannelTables CHANNELS = new ChannelTables("payment", SYSTEM, 2);
 
     public static final List<RowType<?>> TABLES =
-            Stream.concat(
-                            Stream.of(
+            Stream.<List<? extends RowType<?>>>of(
+                            List.of(
                                     Seller.ROWS,
                                     Payment.ROWS,
                                     Order.Place.ROWS,
@@ -51,7 +51,16 @@ public final class Payments implements ChannelState {
                                     Reconciliation.ROWS,
                                     Correction.ROWS,
                                     Reconciliations.LastNight.ROWS),
-                            CHANNELS.all().stream())
+                            CHANNELS.all(),
+                            Books.TABLES,
+                            Ledger.TABLES,
+                            StripeTables.TABLES,
+                            List.of(
+                                    PaymentDetails.ROWS,
+                                    Dispute.ROWS,
+                                    SandboxCharge.ROWS,
+                                    Adjustments.Adjustment.ROWS))
+                    .<RowType<?>>flatMap(List::stream)
                     .toList();
 
     public final Records<Seller.Id, Seller> sellers;
@@ -83,6 +92,16 @@ public final class Payments implements ChannelState {
     public final Reconciliations reconciliations;
     public final Risks risks;
     public final Ledger ledger;
+    public final Books books;
+    public final StripeTables stripe;
+    public final Records<Payment.Id, PaymentDetails> details;
+    public final Records<Dispute.Id, Dispute> disputes;
+    public final Records<Payment.Id, SandboxCharge> sandboxCharges;
+    public final GroupIndex<Dispute> disputesByTenant;
+    public final GroupIndex<Payout> payoutsByTenant;
+    public final GroupIndex<SettlementItem> refundsByTime;
+    public final SortedRecords<Dispute> disputesByTime;
+    public final SortedRecords<SandboxCharge> sandboxChargesByTime;
 
     private final Channels channels;
     private final PaymentSettings settings;
@@ -133,7 +152,20 @@ public final class Payments implements ChannelState {
         this.sandboxByTime =
                 new GroupIndex<>(sandbox, SettlementItem::tenant, SettlementItem::timeNanos);
         this.channels = CHANNELS.in(source);
-        this.ledger = new Ledger(postings, channels);
+        this.books = new Books(source, this);
+        this.ledger = new Ledger(source, postings, channels, books);
+        this.stripe = new StripeTables(source, this);
+        this.details = PaymentDetails.ROWS.in(source);
+        this.disputes = Dispute.ROWS.in(source);
+        this.sandboxCharges = SandboxCharge.ROWS.in(source);
+        this.disputesByTenant =
+                new GroupIndex<>(disputes, one -> one.id().tenant(), Dispute::sequence);
+        this.payoutsByTenant =
+                new GroupIndex<>(payouts, one -> one.id().tenant(), Payout::sequence);
+        this.refundsByTime =
+                new GroupIndex<>(ours, Payments::refundGroup, SettlementItem::timeNanos);
+        this.disputesByTime = disputes.sortedBy(one -> one.retry().nextNanos());
+        this.sandboxChargesByTime = sandboxCharges.sortedBy(SandboxCharge::dueNanos);
     }
 
     @Override
@@ -157,23 +189,34 @@ public final class Payments implements ChannelState {
                 .toList();
     }
 
-    /** Ends a payout. The amount of a failed one becomes payable again. */
-    public void end(Payout.Id id, Payout.Status status, Moment moment) {
-        Payout payout = payouts.find(id).orElseThrow();
-        Seller seller = seller(payout);
-        payouts.put(payout.unscheduled(status));
-        if (status == Payout.Status.PAID) {
-            sellers.put(seller.plus(0, 0, payout.amount()));
-            announce(id.tenant(), id.payoutId(), "payout.paid", moment);
-            return;
-        }
-        sellers.put(seller.plus(0, payout.amount(), 0));
-        ledger.entry(id.tenant(), seller.money(), moment)
-                .move(
-                        Ledger.BANK + seller.money().code(),
-                        Ledger.PAYABLE + payout.sellerId(),
-                        payout.amount());
-        announce(id.tenant(), id.payoutId(), "payout.failed", moment);
+    public PaymentDetails details(Payment.Id id) {
+        return details.find(id).orElse(PaymentDetails.none(id));
+    }
+
+    public SandboxCharge sandboxCharge(Payment.Id id) {
+        return sandboxCharges
+                .find(id)
+                .orElse(
+                        new SandboxCharge(
+                                id,
+                                SandboxCharge.Refunding.SUCCEEDS,
+                                "",
+                                List.of(),
+                                Retry.NEVER,
+                                0));
+    }
+
+    /** The node's settings. For answers only: rules never read them. */
+    public PaymentSettings settings() {
+        return settings;
+    }
+
+    /**
+     * The provider whose money a tenant's balances show. For questions, which may read settings.
+     */
+    public Psp shownPsp(int tenant) {
+        Psp psp = stripe.psp(tenant, settings.psp());
+        return psp == Psp.NONE ? books.main(tenant) : psp;
     }
 
     /** Fails a payment if it is still open. */
@@ -182,7 +225,11 @@ public final class Payments implements ChannelState {
             risks.endReview(payment.id());
             payments.put(
                     payment.with(Status.FAILED, moment.timeNanos(), why, payment.retry().done()));
-            announce(payment.id().tenant(), payment.id().paymentId(), "payment.failed", moment);
+            announce(
+                    payment.id().tenant(),
+                    payment.id().paymentId(),
+                    WebhookEvents.PAYMENT_FAILED,
+                    moment);
             tell(payment.id(), News.ENDED, moment);
         }
     }
@@ -194,12 +241,21 @@ public final class Payments implements ChannelState {
         if (!risks.endReview(payment.id())) {
             askStripe(payment.id(), StripeSession.Step.EXPIRE, moment);
         }
-        announce(payment.id().tenant(), payment.id().paymentId(), "payment.cancelled", moment);
+        announce(
+                payment.id().tenant(),
+                payment.id().paymentId(),
+                WebhookEvents.PAYMENT_CANCELLED,
+                moment);
     }
 
     /** Sends an outcome to the feature that ordered the payment, if any. */
     public void tell(Payment.Id id, News news, Moment moment) {
         orderers.find(id).ifPresent(one -> one.tell(channels, moment, news));
+    }
+
+    /** Sends it news that came after the charge. Only for a tenant with {@link TenantBooks}. */
+    void tellLater(Payment.Id id, News news, long amount, Moment moment) {
+        orderers.find(id).ifPresent(one -> one.tellLater(channels, moment, news, amount));
     }
 
     /** Schedules a request about the payment's Stripe session, if it has one. */
@@ -215,11 +271,15 @@ public final class Payments implements ChannelState {
         }
     }
 
-    /** Queues a webhook. An event calls this at most once. */
+    /** Queues a webhook. */
     public void announce(int tenant, String subject, String event, Moment moment) {
+        int index = 0;
+        while (parcels.awaits(new PendingTransfer.Id(moment.sequence(), index), 0)) {
+            index++;
+        }
         parcels.put(
                 new PendingWebhook(
-                        new PendingTransfer.Id(moment.sequence(), 0),
+                        new PendingTransfer.Id(moment.sequence(), index),
                         false,
                         tenant,
                         subject,
@@ -234,12 +294,15 @@ public final class Payments implements ChannelState {
                 payment,
                 shown(payment, moment.position()),
                 url,
-                risks.reviews.contains(payment.id()));
+                risks.reviews.contains(payment.id()),
+                details(payment.id()),
+                sessions.contains(payment.id()));
     }
 
     /** A payment as clients see it. */
     public Payment.Shown shown(Payment payment, String position) {
         return PaymentView.of(
+                this,
                 payment,
                 settings.page(payment.checkout().token(), sessions.contains(payment.id())),
                 position);
@@ -248,5 +311,9 @@ public final class Payments implements ChannelState {
     /** The group of {@link #paymentsByStatus}. */
     public static long statusGroup(int tenant, Payment.Status status) {
         return (long) tenant << Byte.SIZE | status.code();
+    }
+
+    private static long refundGroup(SettlementItem entry) {
+        return entry.kind() == SettlementItem.Kind.REFUND ? entry.tenant() : GroupIndex.NONE;
     }
 }

@@ -31,7 +31,7 @@ public record Payout(
         PROCESSING(1),
         /** The seller has the money. */
         PAID(2),
-        /** Stripe refused the transfer; the amount is payable again. */
+        /** The transfer was stopped, refused or reversed; the amount is payable again. */
         FAILED(3);
 
         private final int code;
@@ -58,10 +58,14 @@ public record Payout(
             @Property(value = "The amount.", example = "29.25") String amount,
             @Property(value = "The currency.", example = "USD") String currency,
             @Property("The status.") Status status,
-            @Property(value = "The result of the last request to Stripe.", example = "status 500")
+            @Property(
+                            value = "The last result, or the reason of a failure.",
+                            example = "status 500")
                     Optional<String> lastResult,
             @Property(value = "The time of the next request.", example = "2027-01-01T09:00:02Z")
-                    Optional<String> retryAt)
+                    Optional<String> retryAt,
+            @Property("Whether the seller was paid outside the provider.") boolean manual,
+            Psp.Shown psp)
             implements RecordDocument {}
 
     /** The key of its ledger transfer, whose row exists until the wallet confirms it. */
@@ -81,16 +85,58 @@ public record Payout(
                 && state.transfers.find(id).orElseThrow().retry().isOver();
     }
 
+    /** Whether it may leave: the wallet has booked it, and the provider's news are in. */
+    public boolean isReady(Payments state) {
+        return dueNanos != Retry.NEVER
+                && !state.postings.contains(posting())
+                && state.books.isSorted(id.tenant())
+                && awaitedFeed(state).isEmpty();
+    }
+
+    /**
+     * The feed that a transfer waits for, since a dispute whose webhook was lost shows only there.
+     */
+    private Optional<StripeFeed> awaitedFeed(Payments state) {
+        return dueNanos == Retry.NEVER || !state.transfers.contains(id)
+                ? Optional.empty()
+                : state.stripe
+                        .feeds
+                        .find(
+                                new StripeFeed.Id(
+                                        id.tenant(), state.books.standing(id).accounts().psp()))
+                        .filter(feed -> feed.readSequence() < sequence);
+    }
+
+    /** Whether the provider has taken back money that it needs since it began. */
+    public boolean isUncovered(Payments state) {
+        PayoutStanding standing = state.books.standing(id);
+        Psp psp = standing.accounts().psp();
+        Seller seller = state.seller(this);
+        return !standing.isManual()
+                && state.books.balance(seller.id(), psp).claimedSequence() > sequence
+                && state.books.at(seller, psp).payable() < 0;
+    }
+
     public Shown shown(Payments state) {
         Seller seller = state.seller(this);
         Optional<StripeTransfer> open = state.transfers.find(id);
+        PayoutStanding standing = state.books.standing(id);
+        String reason =
+                awaitedFeed(state)
+                        .map(StripeFeed::result)
+                        .filter(text -> !text.isEmpty())
+                        .map("balance transactions: "::concat)
+                        .orElse(standing.reason());
         return new Shown(
                 id,
                 sellerId,
                 seller.money().format(amount),
                 seller.money().code(),
                 status,
-                open.flatMap(StripeRequest::lastResult),
-                open.flatMap(StripeRequest::retryAt));
+                open.flatMap(StripeRequest::lastResult)
+                        .or(() -> Optional.of(reason).filter(text -> !text.isEmpty())),
+                open.flatMap(StripeRequest::retryAt),
+                standing.isManual(),
+                standing.accounts().psp().shown());
     }
 }

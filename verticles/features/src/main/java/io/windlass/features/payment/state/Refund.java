@@ -15,7 +15,12 @@ public record Refund(Id id, String paymentId, String orderId, long amount) {
     public record Id(
             @Tenant int tenant,
             @Property(value = "The refund.", example = "r-1", code = "invalid-id")
-                    String refundId) {}
+                    String refundId) {
+        /** The id to try if this one is taken. */
+        Id next() {
+            return new Id(tenant, refundId + "+");
+        }
+    }
 
     /** A refund as clients see it. */
     public record Shown(
@@ -24,18 +29,25 @@ public record Refund(Id id, String paymentId, String orderId, long amount) {
             @Property(value = "The order.", example = "o-1") String orderId,
             @Property(value = "The amount.", example = "10.00") String amount,
             @Property(value = "The currency.", example = "USD") String currency,
-            @Property(value = "The status.", example = "SUCCEEDED") String status,
-            @Property(value = "The result of the last request to Stripe.", example = "status 500")
+            @Property(value = "PENDING, SUCCEEDED or FAILED.", example = "SUCCEEDED") String status,
+            @Property(
+                            value = "The last result, or the reason of a failure.",
+                            example = "status 500")
                     Optional<String> lastResult,
             @Property(value = "The time of the next request.", example = "2027-01-01T09:00:02Z")
-                    Optional<String> retryAt)
+                    Optional<String> retryAt,
+            @Property("The cause. Only a request names one order; the others cover all.")
+                    RefundStanding.Origin origin,
+            @Property(value = "The time of creation.", example = "2027-01-01T09:00:00.000000000Z")
+                    long createdAtNanos,
+            Psp.Shown psp)
             implements RecordDocument {}
 
     public Payment.Id payment() {
         return new Payment.Id(id.tenant(), paymentId);
     }
 
-    /** The refund of a late charge covers all orders; clients name it by the first. */
+    /** Clients name a refund that covers all orders by the first. */
     public String orderIn(Payment payment) {
         return orderId.isEmpty() ? payment.orders().get(0).orderId() : orderId;
     }
@@ -43,14 +55,25 @@ public record Refund(Id id, String paymentId, String orderId, long amount) {
     public Shown shown(Payments state) {
         Payment payment = state.payments.find(payment()).orElseThrow();
         Optional<StripeSession.Refunding> open = state.refunding.find(id);
+        RefundStanding standing = state.books.standing(this);
+        SettlementItem.Id entry =
+                SettlementItem.Id.of(id.tenant(), SettlementItem.Kind.REFUND, id.refundId());
         return new Shown(
                 id,
                 paymentId,
                 orderIn(payment),
                 payment.money().format(amount),
                 payment.money().code(),
-                open.isPresent() ? "PENDING" : "SUCCEEDED",
-                open.flatMap(StripeRequest::lastResult),
-                open.flatMap(StripeRequest::retryAt));
+                standing.status().word(),
+                open.flatMap(StripeRequest::lastResult)
+                        .or(() -> Optional.of(standing.reason()).filter(text -> !text.isEmpty())),
+                open.flatMap(StripeRequest::retryAt),
+                standing.origin(),
+                state.ours.find(entry).orElseThrow().timeNanos(),
+                state.books.standing(payment).psp().shown());
+    }
+
+    Purpose purpose(String step) {
+        return Purpose.of(step, "payment_id", paymentId, "refund_id", id.refundId());
     }
 }

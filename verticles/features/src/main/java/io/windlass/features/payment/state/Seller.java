@@ -5,6 +5,8 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Tenant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -58,8 +60,22 @@ public record Seller(
                     String pending,
             @Property(value = "Delivered, less fees.", example = "29.25") String payable,
             @Property(value = "Paid out.", example = "0.00") String paidOut,
+            @Property(value = "Held for open disputes, before fees.", example = "0.00")
+                    String disputed,
+            Psp.Shown psp,
+            @Property("The money at other providers and in other modes.") List<OtherBalance> others,
             @Property(value = "The log position of this answer.", example = "1:17") String position)
             implements RecordDocument {}
+
+    /** The balances of a seller at a provider that is not the present one. */
+    record OtherBalance(
+            Psp.Shown psp,
+            @Property(value = "The prefix of its ledger accounts.", example = "payments:sandbox:")
+                    String accounts,
+            @Property(value = "Paid and not delivered, before fees.", example = "0.00")
+                    String pending,
+            @Property(value = "Delivered, less fees.", example = "29.25") String payable,
+            @Property(value = "Paid out.", example = "0.00") String paidOut) {}
 
     public Shown shown(String stripeAccount) {
         String percent = Integer.toString(fee / PERCENT);
@@ -75,13 +91,33 @@ public record Seller(
                 stripeAccount.isEmpty() ? Optional.empty() : Optional.of(stripeAccount));
     }
 
-    public Balance balance(String position) {
+    /** The balances at the provider {@code psp}, with those at the others beside them. */
+    public Balance balance(Books books, Psp psp, String position) {
+        List<OtherBalance> others = new ArrayList<>();
+        for (Psp other : Psp.values()) {
+            Seller there = books.at(this, other);
+            if (other != psp
+                    && books.isOpen(id.tenant())
+                    && (there.pending | there.payable | there.paidOut) != 0) {
+                others.add(
+                        new OtherBalance(
+                                other.shown(),
+                                Ledger.PREFIX + books.accounts(id.tenant(), other).name(""),
+                                money.format(there.pending),
+                                money.format(there.payable),
+                                money.format(there.paidOut)));
+            }
+        }
+        Seller here = books.at(this, psp);
         return new Balance(
                 id,
                 money.code(),
-                money.format(pending),
-                money.format(payable),
-                money.format(paidOut),
+                money.format(here.pending),
+                money.format(here.payable),
+                money.format(here.paidOut),
+                money.format(books.balance(id, psp).disputed()),
+                psp.shown(),
+                others,
                 position);
     }
 

@@ -2,6 +2,7 @@ package io.windlass.features.payment.state;
 
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.StoredCode;
 
 /**
@@ -65,5 +66,14 @@ public record SettlementItem(
 
     public String words() {
         return money.format(signed()) + " " + money.code();
+    }
+
+    /**
+     * Stores the entry, with the amount of an earlier one under its name. Called by events only.
+     */
+    public void addTo(Records<Id, SettlementItem> book) {
+        long before = book.find(id).map(SettlementItem::amount).orElse(0L);
+        book.put(
+                new SettlementItem(id, tenant, kind, reference, before + amount, money, timeNanos));
     }
 }

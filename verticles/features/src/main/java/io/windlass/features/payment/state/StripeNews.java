@@ -3,6 +3,7 @@ package io.windlass.features.payment.state;
 import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Since;
+import java.util.List;
 
 /**
  * A checkout session of Stripe, from an answer or a message. Members that are missing are empty.
@@ -23,13 +24,23 @@ public record StripeNews(
     /** Reads a session object. */
     public static StripeNews of(JsonMembers session) {
         String url = session.text("url").orElse("");
+        JsonMembers intent = session.object("payment_intent");
+        String status = session.text("status").orElse("");
+        // The session of a failed debit stays complete and unpaid; only its intent tells.
+        boolean hasFailed = status.equals("complete") && isFailed(intent);
         return new StripeNews(
                 id(session, "id"),
                 url.length() > StripeSession.URL_CHARS_MAX ? "" : url,
-                id(session, "payment_intent"),
+                id(session, "payment_intent") + id(intent, "id"),
                 session.text("payment_status").orElse("").equals("paid"),
-                session.text("status").orElse("").equals("expired"),
-                session.text("status").orElse("").equals("complete"));
+                status.equals("expired") || hasFailed,
+                status.equals("complete"));
+    }
+
+    /** Whether a payment intent that the buyer has confirmed has failed. */
+    public static boolean isFailed(JsonMembers intent) {
+        return List.of("requires_payment_method", "canceled")
+                .contains(intent.text("status").orElse(""));
     }
 
     /** The same session after its delayed payment has failed. */

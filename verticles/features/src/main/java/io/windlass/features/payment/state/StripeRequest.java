@@ -9,6 +9,14 @@ public interface StripeRequest {
     /** Retries end after 20 hours, because Stripe keeps an idempotency key for only 24. */
     Retry.Plan PLAN = new Retry.Plan(2_000_000_000L, 600_000_000_000L, 1_000, 72_000_000_000_000L);
 
+    /** The schedule for something that Stripe is working on, which is never given up. */
+    static Retry patiently(Retry last, long nowNanos) {
+        Retry next = last.again(nowNanos, PLAN);
+        return next.isOver()
+                ? new Retry(next.attempts(), next.firstNanos(), nowNanos + 6 * PLAN.mostNanos())
+                : next;
+    }
+
     /** The schedule; {@link Retry#firstNanos} is the first use of the idempotency key. */
     Retry retry();
 
@@ -18,6 +26,11 @@ public interface StripeRequest {
     /** Whether Stripe may have forgotten the key, so that a repetition could move money twice. */
     default boolean isOld(long nowNanos) {
         return nowNanos - retry().firstNanos() > PLAN.totalNanos();
+    }
+
+    /** Whether the last answer was an error of Stripe's, which the same key would only repeat. */
+    default boolean hasErred() {
+        return result().startsWith("status 5");
     }
 
     /** The schedule after a failed attempt. It starts anew if a look-up found nothing at Stripe. */

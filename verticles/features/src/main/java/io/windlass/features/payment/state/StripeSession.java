@@ -6,7 +6,7 @@ import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.StoredCode;
 
 /**
- * The Checkout session of a payment. The payment's id is its idempotency key.
+ * The Checkout session of a payment.
  *
  * @param sessionId Stripe's id; empty until it is known
  * @param url where the buyer pays; empty before it is known

@@ -15,7 +15,7 @@ public record StripeTransfer(Payout.Id id, String destination, Retry retry, Stri
 
     /** The connected account of a seller. */
     public record Destination(Seller.Id id, String account) {
-        static final RecordTable<Seller.Id, Destination> ROWS =
+        public static final RecordTable<Seller.Id, Destination> ROWS =
                 RecordTable.of("stripe-destinations", Seller.Id.class, Destination.class);
     }
 

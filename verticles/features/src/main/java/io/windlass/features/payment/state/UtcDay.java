@@ -34,7 +34,7 @@ public record UtcDay(long number) {
         return LocalDate.ofEpochDay(number);
     }
 
-    long firstNanos() {
+    public long firstNanos() {
         return number * NANOS;
     }
 

@@ -2,7 +2,6 @@ package io.windlass.features.payment.stripe;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
-import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.kernel.effect.HttpCall;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -11,7 +10,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Builds requests to the API of Stripe. */
-public record StripeApi(PaymentSettings.Stripe settings) {
+record StripeApi(String url, String secretKey) {
+    /** The version that the requests and their answers are written for. */
+    static final String VERSION = "2026-07-29.dahlia";
+
     private static final int KEY_CHARS_MAX = 255;
 
     /** The idempotency key of an object of ours; a hash if the id is too long for Stripe. */
@@ -24,6 +26,17 @@ public record StripeApi(PaymentSettings.Stripe settings) {
     static String hash(int tenant, String id) {
         Id128 hash = Hashes.ofTenantText(tenant, id);
         return HexFormat.of().toHexDigits(hash.high()) + HexFormat.of().toHexDigits(hash.low());
+    }
+
+    /** The transfer group of a payout, which is its idempotency key too. */
+    static String group(int tenant, String payoutId) {
+        return "payout-" + hash(tenant, payoutId);
+    }
+
+    /** Leaves out the key. */
+    @Override
+    public String toString() {
+        return url;
     }
 
     HttpCall get(String path) {
@@ -40,9 +53,10 @@ public record StripeApi(PaymentSettings.Stripe settings) {
 
     private HttpCall call(String method, String path, Map<String, String> headers, String body) {
         Map<String, String> all = new LinkedHashMap<>(headers);
-        all.put("Authorization", "Bearer " + settings.key());
+        all.put("Authorization", "Bearer " + secretKey);
+        all.put("Stripe-Version", VERSION);
         all.put("Content-Type", "application/x-www-form-urlencoded");
-        return new HttpCall(method, settings.url() + path, all, body, HttpCall.OF_SETTINGS);
+        return new HttpCall(method, url + path, all, body, HttpCall.OF_SETTINGS);
     }
 
     /** Percent-encoding (RFC 3986), which is also valid in a header. */

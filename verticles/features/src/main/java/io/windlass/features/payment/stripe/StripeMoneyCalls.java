@@ -1,71 +1,190 @@
 package io.windlass.features.payment.stripe;
 
+import io.windlass.features.payment.rules.ReportCommand;
 import io.windlass.features.payment.rules.StripeAnswer;
 import io.windlass.features.payment.rules.StripeCommand;
+import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.ProviderReport;
 import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.features.payment.state.StripeTransfer;
 import io.windlass.features.wallet.orders.Denomination;
-import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.effect.CallResult;
+import io.windlass.kernel.rule.Command;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * The due requests for refunds and transfers at Stripe. Each is repeated under one idempotency key
- * while Stripe keeps the key, and looked up after that.
+ * while Stripe keeps the key. It is looked up after that, and after an error of Stripe's: the key
+ * would repeat the error, and another key could move the money twice.
  */
-public record StripeMoneyCalls(Payments committed, StripeApi api, long nowNanos) {
+record StripeMoneyCalls(Payments committed, long nowNanos) {
     private static final int AT_ONCE = 100;
     private static final String REFUNDS = "/v1/refunds";
     private static final String TRANSFERS = "/v1/transfers";
 
-    public List<Effect<Payments>> all() {
+    Stream<StripeCall> all() {
         return Stream.concat(
-                        committed.refundingByTime.between(0, nowNanos, AT_ONCE).stream()
-                                .map(this::refund),
-                        committed.transfersByTime.between(0, nowNanos, AT_ONCE).stream()
-                                .map(this::transfer))
-                .toList();
+                committed.refundingByTime.between(0, nowNanos, AT_ONCE).stream()
+                        .flatMap(open -> refund(open).stream()),
+                committed.transfersByTime.between(0, nowNanos, AT_ONCE).stream()
+                        .map(this::transfer));
     }
 
-    private Effect<Payments> refund(StripeSession.Refunding open) {
+    /** The request for a refund; none for one of the sandbox. */
+    private Optional<StripeCall> refund(StripeSession.Refunding open) {
         Refund refund = committed.refunds.find(open.id()).orElseThrow();
+        return committed
+                .sessions
+                .find(refund.payment())
+                .map(session -> refund(open, refund, session.intent()));
+    }
+
+    private StripeCall refund(StripeSession.Refunding open, Refund refund, String intent) {
         String id = open.id().refundId();
-        String intent = committed.sessions.find(refund.payment()).orElseThrow().intent();
         String name = "refund " + open.id() + "/" + open.retry().attempts();
+        RefundAnswers answers =
+                new RefundAnswers(
+                        open,
+                        refund.payment(),
+                        committed.stripe.feed(refund.payment()),
+                        committed.books.standing(refund).providerId(),
+                        committed.books.isOpen(open.id().tenant()),
+                        open.isOld(nowNanos));
         // A repeated POST would return the first answer, which stays pending.
-        if (open.isOld(nowNanos) || open.result().equals(StripeAnswer.PENDING)) {
-            return new Effect<>(
+        if (answers.isOld
+                || open.hasErred()
+                || !answers.providerId.isEmpty()
+                || open.result().equals(StripeAnswer.PENDING)) {
+            return new StripeCall(
                     name,
-                    api.get(REFUNDS + "?limit=100&payment_intent=" + StripeApi.encoded(intent)),
-                    result -> note(open, StripeAnswer.ofList(result, "refund_id", id)));
+                    answers.account,
+                    api ->
+                            api.get(
+                                    REFUNDS
+                                            + "?limit=100&payment_intent="
+                                            + StripeApi.encoded(intent)),
+                    answers::ofList);
         }
         Denomination money = committed.payments.find(refund.payment()).orElseThrow().money();
         Map<String, String> form = new LinkedHashMap<>();
         form.put("payment_intent", intent);
         form.put("amount", StripeMoney.text(money, refund.amount()));
         form.put("metadata[refund_id]", id);
-        return new Effect<>(
+        return new StripeCall(
                 name,
-                api.post(REFUNDS, StripeApi.key("refund", open.id().tenant(), id), form),
-                result -> note(open, StripeAnswer.ofCreation(result)));
+                answers.account,
+                api -> api.post(REFUNDS, StripeApi.key("refund", open.id().tenant(), id), form),
+                answers::ofCreation);
     }
 
-    private Effect<Payments> transfer(StripeTransfer open) {
+    /**
+     * Turns the answers about one refund into commands.
+     *
+     * @param providerId Stripe's id of the refund; empty until it is known
+     * @param takesReports whether the tenant has books of format 3
+     */
+    private record RefundAnswers(
+            StripeSession.Refunding open,
+            Payment.Id payment,
+            StripeFeed.Id account,
+            String providerId,
+            boolean takesReports,
+            boolean isOld) {
+        Command<Payments> ofCreation(CallResult result) {
+            StripeAnswer answer = StripeAnswer.ofCreation(result);
+            Optional<ProviderReport> report =
+                    answer.isRefused()
+                            ? Optional.of(
+                                    new ProviderReport(
+                                            ProviderReport.Kind.REFUND_FAILED,
+                                            "",
+                                            "",
+                                            0,
+                                            answer.result()))
+                            : StripeObjects.refund(result.members())
+                                    .filter(made -> result.isSuccess());
+            return note(report, answer);
+        }
+
+        /** Format 2 made a failed refund again, so a list may have several under our id. */
+        Command<Payments> ofList(CallResult result) {
+            String id = open.id().refundId();
+            Optional<ProviderReport> report =
+                    result.members().objects("data").stream()
+                            .flatMap(one -> StripeObjects.refund(one).stream())
+                            .filter(
+                                    one ->
+                                            providerId.isEmpty()
+                                                    ? one.refundId().equals(id)
+                                                    : one.providerId().equals(providerId))
+                            .min(
+                                    Comparator.comparing(
+                                            one ->
+                                                    one.kind()
+                                                            == ProviderReport.Kind.REFUND_FAILED));
+            if (providerId.isEmpty()) {
+                return note(report, StripeAnswer.ofList(result, "refund_id", id));
+            }
+            return note(
+                    report.filter(one -> one.kind() != ProviderReport.Kind.REFUND_PENDING),
+                    new StripeAnswer(
+                            false,
+                            false,
+                            false,
+                            result.isSuccess()
+                                    ? StripeAnswer.PENDING
+                                    : StripeAnswer.reasonOf(result)));
+        }
+
+        private Command<Payments> note(Optional<ProviderReport> report, StripeAnswer answer) {
+            if (report.isPresent() && takesReports) {
+                ProviderReport one = report.get();
+                return ReportCommand.NoteReports.of(
+                        account,
+                        payment,
+                        new ProviderReport(
+                                one.kind(),
+                                one.providerId(),
+                                open.id().refundId(),
+                                one.amount(),
+                                one.reason()));
+            }
+            return new StripeCommand.NoteRefund(
+                    open.id(),
+                    open.retry().attempts(),
+                    answer.isDone(),
+                    answer.result(),
+                    answer.isAbsent() && isOld);
+        }
+    }
+
+    private StripeCall transfer(StripeTransfer open) {
         Payout payout = committed.payouts.find(open.id()).orElseThrow();
         String id = open.id().payoutId();
-        String group = "payout-" + StripeApi.hash(open.id().tenant(), id);
+        String group = StripeApi.group(open.id().tenant(), id);
         String name = "transfer " + open.id() + "/" + open.retry().attempts();
-        if (open.isOld(nowNanos)) {
-            return new Effect<>(
+        StripeFeed.Id account =
+                new StripeFeed.Id(
+                        open.id().tenant(), committed.books.standing(open.id()).accounts().psp());
+        boolean isOld = open.isOld(nowNanos);
+        if (isOld || open.hasErred()) {
+            return new StripeCall(
                     name,
-                    api.get(TRANSFERS + "?transfer_group=" + group),
-                    result -> note(open, StripeAnswer.ofList(result, "payout_id", id)));
+                    account,
+                    api -> api.get(TRANSFERS + "?transfer_group=" + group),
+                    result -> {
+                        StripeAnswer answer = StripeAnswer.ofList(result, "payout_id", id);
+                        return note(open, isOld ? answer : answer.whileKeyLasts());
+                    });
         }
         Denomination money = committed.seller(payout).money();
         Map<String, String> form = new LinkedHashMap<>();
@@ -74,19 +193,11 @@ public record StripeMoneyCalls(Payments committed, StripeApi api, long nowNanos)
         form.put("destination", open.destination());
         form.put("transfer_group", group);
         form.put("metadata[payout_id]", id);
-        return new Effect<>(
+        return new StripeCall(
                 name,
-                api.post(TRANSFERS, group, form),
+                account,
+                api -> api.post(TRANSFERS, group, form),
                 result -> note(open, StripeAnswer.ofCreation(result)));
-    }
-
-    private StripeCommand note(StripeSession.Refunding open, StripeAnswer answer) {
-        return new StripeCommand.NoteRefund(
-                open.id(),
-                open.retry().attempts(),
-                answer.isDone(),
-                answer.result(),
-                answer.isAbsent() && open.isOld(nowNanos));
     }
 
     private static StripeCommand note(StripeTransfer open, StripeAnswer answer) {

@@ -1,20 +1,21 @@
 package io.windlass.features.payment.stripe;
 
 import io.windlass.base.wire.Hmac;
-import io.windlass.features.payment.rules.StripeCommand;
+import io.windlass.features.payment.rules.Home;
+import io.windlass.features.payment.rules.ProviderView;
 import io.windlass.features.payment.sandbox.CheckoutPage;
 import io.windlass.features.payment.sandbox.PaymentPages;
 import io.windlass.features.payment.sandbox.ProviderCommand;
 import io.windlass.features.payment.state.CheckoutView;
-import io.windlass.features.payment.state.Home;
 import io.windlass.features.payment.state.Payment;
-import io.windlass.features.payment.state.PaymentCommand;
+import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.endpoint.Endpoint.Method;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.field.Result;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.protocol.PageAnswer;
 import io.windlass.kernel.protocol.PageRequest;
@@ -30,6 +31,7 @@ public record StripePages(PaymentSettings settings) {
     private static final String SIGNATURE = "Stripe-Signature";
     private static final long TOLERANCE_SECONDS = 300;
     private static final long SECOND = 1_000_000_000L;
+    private static final Result RESULT = RecordEndpoint.result(Payment.Shown.class);
 
     public List<Page<Payments>> all() {
         return List.of(
@@ -41,14 +43,24 @@ public record StripePages(PaymentSettings settings) {
                         StripePages::leave),
                 new Page<>(
                         Method.POST,
-                        "/v1/psp/stripe/webhooks",
+                        ProviderView.WEBHOOKS,
                         new Page.About(
                                 "Receives a webhook of Stripe",
                                 PaymentPages.JSON,
                                 PaymentPages.JSON,
                                 List.of()),
                         Optional.empty(),
-                        this::notice));
+                        this::notice),
+                new Page<>(
+                        Method.POST,
+                        ProviderView.WEBHOOKS + "/{tenant}",
+                        new Page.About(
+                                "Receives a webhook of a tenant's own account at Stripe",
+                                PaymentPages.JSON,
+                                PaymentPages.JSON,
+                                List.of()),
+                        Optional.empty(),
+                        this::ownNotice));
     }
 
     /** Redirects the buyer once Stripe has created the session. */
@@ -64,7 +76,10 @@ public record StripePages(PaymentSettings settings) {
 
     private static PageAnswer way(CheckoutView view) {
         if (view.payment().status() != Payment.Status.REQUIRES_ACTION) {
-            return CheckoutPage.state(view.payment());
+            return CheckoutPage.state(view);
+        }
+        if (!view.isStripe()) {
+            return CheckoutPage.refused(PaymentRejection.SANDBOX_OFF);
         }
         return view.providerUrl().isEmpty()
                 ? CheckoutPage.waiting()
@@ -73,37 +88,60 @@ public record StripePages(PaymentSettings settings) {
 
     /** Reads a webhook; one with a wrong signature is refused. */
     private Page.Reading<Payments> notice(PageRequest request) {
-        boolean isSigned =
-                isSigned(
-                        request.header(SIGNATURE).orElse(""),
-                        request.text(),
-                        request.timeNanos() / SECOND);
-        JsonMembers session = request.members().object("data").object("object");
-        JsonMembers metadata = session.object("metadata");
-        String words = metadata.text("tenant").orElse("");
-        int tenant = words.matches("[0-9]{1,9}") ? Integer.parseInt(words) : 0;
-        Payment.Id id = new Payment.Id(tenant, metadata.text("payment_id").orElse(""));
-        PaymentCommand command =
-                isSigned
-                        ? StripeCommand.NoteSession.ofWebhook(
-                                id, request.members().text("type").orElse(""), session)
-                        : new ProviderCommand.TakeNotice(new Payment.Id(0, ""), "", "", "");
+        StripeWebhook webhook = new StripeWebhook(request.members(), settings, Optional.empty());
+        if (!isSigned(request, settings.stripe().webhookSecret())) {
+            return acknowledged(new Verb.Submit<>(RESULT, ignored -> Read.good(forged())));
+        }
+        return acknowledged(
+                webhook.isOfSession()
+                        ? new Verb.Submit<>(RESULT, ignored -> Read.good(webhook.ofSession()))
+                        : new Verb.Prepare<>(
+                                RESULT,
+                                ignored ->
+                                        Read.good(
+                                                new Verb.Preparation<>(webhook, webhook::intent))));
+    }
+
+    /** Reads a webhook whose secret is in the tenant's partition. */
+    private Page.Reading<Payments> ownNotice(PageRequest request) {
+        String number = request.path().get(0);
+        int tenant = number.matches("[0-9]{1,9}") ? Integer.parseInt(number) : 0;
+        StripeWebhook webhook = new StripeWebhook(request.members(), settings, Optional.of(tenant));
+        return acknowledged(
+                new Verb.Prepare<>(
+                        RESULT,
+                        ignored ->
+                                Read.good(
+                                        new Verb.Preparation<>(
+                                                Home.ask(tenant, webhook),
+                                                () ->
+                                                        isSigned(request, webhook.secret())
+                                                                ? webhook.intent()
+                                                                : forged()))));
+    }
+
+    /** A command that is refused for its signature. */
+    private static Verb.Intent<Payments> forged() {
+        return Home.intent(0, new ProviderCommand.TakeNotice(new Payment.Id(0, ""), "", "", ""));
+    }
+
+    private static Page.Reading<Payments> acknowledged(Verb.Single<Payments> verb) {
         return new Page.Reading<>(
-                new Verb.Submit<>(
-                        RecordEndpoint.result(Payment.Shown.class),
-                        ignored -> Home.submit(tenant, command)),
+                verb,
                 answer ->
                         answer instanceof Answer.Accepted
                                 ? Optional.of(
-                                        new PageAnswer(200, "application/json", Map.of(), "{}"))
+                                        new PageAnswer(200, PaymentPages.JSON, Map.of(), "{}"))
                                 : Optional.empty());
     }
 
     /**
      * Checks {@code t=TIME,v1=HMAC,...} as Stripe's libraries do: any of several v1 may be right.
      */
-    boolean isSigned(String header, String body, long nowSeconds) {
-        String secret = settings.stripe().webhookSecret();
+    private static boolean isSigned(PageRequest request, String secret) {
+        String header = request.header(SIGNATURE).orElse("");
+        String body = request.text();
+        long nowSeconds = request.timeNanos() / SECOND;
         String time = "";
         boolean isRight = false;
         for (String part : header.split(",", -1)) {

@@ -1,23 +1,27 @@
 package io.windlass.features.payment.stripe;
 
+import io.windlass.features.payment.rules.ReportCommand;
 import io.windlass.features.payment.rules.StripeAnswer;
 import io.windlass.features.payment.rules.StripeCommand;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentDetails;
+import io.windlass.features.payment.state.PaymentStanding;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.features.payment.state.StripeNews;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.features.payment.state.StripeSession.Step;
+import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonMembers;
-import io.windlass.kernel.feature.Effect;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The due requests that create, read and expire Checkout sessions at Stripe. */
-public record StripeSessionCalls(Payments committed, StripeApi api, long nowNanos) {
+record StripeSessionCalls(Payments committed, long nowNanos) {
     private static final int AT_ONCE = 100;
     private static final int REFERENCE_CHARS_MAX = 200;
     private static final long SECOND = 1_000_000_000L;
@@ -27,44 +31,86 @@ public record StripeSessionCalls(Payments committed, StripeApi api, long nowNano
 
     private static final String SESSIONS = "/v1/checkout/sessions";
 
-    public List<Effect<Payments>> all() {
-        return committed.sessionsByTime.between(0, nowNanos, AT_ONCE).stream()
-                .map(this::session)
-                .toList();
+    /** The type of the error for a key that was used with other parameters. */
+    private static final String KEY_USED = "idempotency_error";
+
+    Stream<StripeCall> all() {
+        return committed.sessionsByTime.between(0, nowNanos, AT_ONCE).stream().map(this::session);
     }
 
-    private Effect<Payments> session(StripeSession session) {
-        int attempt = session.retry().attempts();
-        return new Effect<>(
-                "session " + session.id() + "/" + attempt,
-                () -> call(session),
-                result ->
-                        new StripeCommand.NoteSession(
-                                session.id(),
-                                attempt,
-                                result.isSuccess(),
-                                result.isRefusal() && result.status() != IN_USE,
-                                StripeNews.of(
-                                        result.isSuccess() ? result.members() : JsonMembers.NONE),
-                                result.isSuccess() ? "" : StripeAnswer.reasonOf(result)));
+    private StripeCall session(StripeSession session) {
+        String name = "session " + session.id() + "/" + session.retry().attempts();
+        Payment payment = committed.payments.find(session.id()).orElseThrow();
+        PaymentStanding standing = committed.books.standing(payment);
+        StripeFeed.Id account = new StripeFeed.Id(session.id().tenant(), standing.psp());
+        if (payment.isBooked() && committed.books.isOpen(account.tenant())) {
+            return new StripeCall(
+                    name,
+                    account,
+                    api -> api.get("/v1/payment_intents/" + StripeApi.encoded(session.intent())),
+                    result -> noteCharge(session, standing.failure().doubtedCharge(), result));
+        }
+        return new StripeCall(
+                name, account, api -> call(api, session, payment), result -> note(session, result));
     }
 
-    private HttpCall call(StripeSession session) {
+    private static StripeCommand note(StripeSession session, CallResult result) {
+        StripeNews news = StripeNews.of(result.isSuccess() ? result.members() : JsonMembers.NONE);
+        String reason = news.isExpired() && news.isComplete() ? StripeCommand.DEBIT_FAILED : "";
+        String failure = result.isSuccess() ? reason : StripeAnswer.reasonOf(result);
+        return new StripeCommand.NoteSession(
+                session.id(),
+                session.retry().attempts(),
+                result.isSuccess(),
+                result.isRefusal() && result.status() != IN_USE && !failure.endsWith(KEY_USED),
+                news,
+                failure);
+    }
+
+    /** A declined attempt is never the latest charge of an intent that has succeeded. */
+    private static ReportCommand noteCharge(
+            StripeSession session, String doubted, CallResult result) {
+        JsonMembers intent = result.isSuccess() ? result.members() : JsonMembers.NONE;
+        boolean isLatest =
+                !doubted.isEmpty() && StripeObjects.id(intent, "latest_charge").equals(doubted);
+        return new ReportCommand.NoteChargeLookUp(
+                session.id(),
+                session.retry().attempts(),
+                result.isSuccess(),
+                isLatest || StripeNews.isFailed(intent));
+    }
+
+    private HttpCall call(StripeApi api, StripeSession session, Payment payment) {
         if (session.step() == Step.CREATE) {
-            Payment payment = committed.payments.find(session.id()).orElseThrow();
-            return api.post(SESSIONS, key("payment", session.id()), form(payment));
+            return api.post(SESSIONS, creationKey(payment), form(payment));
         }
         String path = SESSIONS + "/" + StripeApi.encoded(session.sessionId());
         return session.step() == Step.EXPIRE
                 ? api.post(path + "/expire", key("expire", session.id()), Map.of())
-                : api.get(path);
+                : api.get(
+                        session.intent().isEmpty() ? path : path + "?expand%5B%5D=payment_intent");
+    }
+
+    /**
+     * Stripe repeats an error for its key. No buyer has seen that session, so another key is safe.
+     */
+    private static String creationKey(Payment payment) {
+        return payment.attempts().stream()
+                .filter(
+                        attempt ->
+                                attempt.result().startsWith("status 5")
+                                        || attempt.result().endsWith(KEY_USED))
+                .reduce((earlier, later) -> later)
+                .map(error -> key("payment-" + error.timeNanos(), payment.id()))
+                .orElse(key("payment", payment.id()));
     }
 
     private static String key(String kind, Payment.Id id) {
         return StripeApi.key(kind, id.tenant(), id.paymentId());
     }
 
-    private static Map<String, String> form(Payment payment) {
+    private Map<String, String> form(Payment payment) {
+        PaymentDetails details = committed.details(payment.id());
         Map<String, String> form = new LinkedHashMap<>();
         form.put("mode", "payment");
         if (payment.id().paymentId().length() <= REFERENCE_CHARS_MAX) {
@@ -74,7 +120,10 @@ public record StripeSessionCalls(Payments committed, StripeApi api, long nowNano
         form.put("metadata[tenant]", Integer.toString(payment.id().tenant()));
         form.put("metadata[payment_id]", payment.id().paymentId());
         form.put("success_url", payment.buyer().returnUrl());
-        form.put("cancel_url", payment.buyer().returnUrl());
+        if (!details.cancelUrl().isEmpty()) {
+            form.put("cancel_url", details.cancelUrl());
+        }
+        details.describe().ifPresent(text -> form.put("payment_intent_data[description]", text));
         form.put("expires_at", Long.toString(payment.checkout().expiresAtNanos() / SECOND));
         for (int i = 0; i < payment.orders().size(); i++) {
             Order order = payment.orders().get(i);
@@ -86,8 +135,20 @@ public record StripeSessionCalls(Payments committed, StripeApi api, long nowNano
             form.put(
                     item + "[price_data][unit_amount]",
                     StripeMoney.text(payment.money(), order.amount()));
-            form.put(item + "[price_data][product_data][name]", "Order " + order.orderId());
+            form.put(item + "[price_data][product_data][name]", name(payment, i, details));
         }
         return form;
+    }
+
+    /** The words for an order on Stripe's page. A guest knows the hotel, but not the order's id. */
+    private String name(Payment payment, int index, PaymentDetails details) {
+        Order order = payment.orders().get(index);
+        return details.describe(index)
+                .or(details::describe)
+                .orElseGet(
+                        () ->
+                                committed.orderers.contains(payment.id())
+                                        ? committed.seller(payment, order).name()
+                                        : "Order " + order.orderId());
     }
 }

@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.accounts;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.features.wallet.ledger.Currency;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +9,8 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The active currencies of ISO 4217 by edition of our own resource files.
@@ -23,6 +26,22 @@ public final class Iso4217 {
 
     /** One line: code, number, digits, name. */
     record Entry(String code, int numeric, int scale, String name) {}
+
+    /** A currency of the first edition, which every partition numbers in the order of its file. */
+    public static Optional<Currency> find(String code) {
+        return IntStream.range(0, FIRST.size())
+                .filter(i -> FIRST.get(i).code.equals(code))
+                .mapToObj(
+                        i ->
+                                Currency.of(
+                                        i + 1,
+                                        code,
+                                        FIRST.get(i).numeric,
+                                        FIRST.get(i).scale,
+                                        1,
+                                        0))
+                .findFirst();
+    }
 
     static List<Entry> edition(int edition) {
         Invariant.hold(edition == 1, "this build does not know the logged edition of ISO 4217");

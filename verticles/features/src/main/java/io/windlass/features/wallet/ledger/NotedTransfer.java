@@ -26,7 +26,8 @@ public record NotedTransfer(Transfer transfer)
         return transfer.decideRouted(state, moment).orElseGet(() -> decideNew(state));
     }
 
-    private Outcome<Wallets> decideNew(Wallets state) {
+    /** Decides a transfer whose id is known to be unused. */
+    public Outcome<Wallets> decideNew(Wallets state) {
         NotedTransfer wanted = new NotedTransfer(state.reversals().whole(transfer));
         AccountView source = state.debited();
         AccountView destination = state.credited();

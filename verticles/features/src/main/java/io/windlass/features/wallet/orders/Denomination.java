@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.orders;
 
 import io.windlass.base.wire.Decimals;
+import io.windlass.features.wallet.accounts.Iso4217;
 import io.windlass.features.wallet.ledger.Amounts;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Currency;
@@ -23,6 +24,12 @@ public record Denomination(int currency, String code, int scale) {
         return found.isPresent()
                 ? Read.good(new Denomination(found.get().number(), code, found.get().scale()))
                 : Read.bad(Amounts.UNKNOWN_CURRENCY, field, code + " is not a known currency");
+    }
+
+    /** A currency of ISO 4217, for code that has no request. */
+    public static Optional<Denomination> ofIso(String code) {
+        return Iso4217.find(code)
+                .map(found -> new Denomination(found.number(), code, found.scale()));
     }
 
     /** The field type of amounts: decimal text, which {@link #units} converts. */

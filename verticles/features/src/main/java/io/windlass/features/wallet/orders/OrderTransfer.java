@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.orders;
 
+import io.windlass.features.wallet.ledger.NotedTransfer;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -55,8 +56,11 @@ public record OrderTransfer(
 
     /** An order arrives once, so it may use the home stripe of a striped account. */
     private Outcome<Wallets> decideNew(Wallets state, Moment moment) {
-        return partition == moment.partition()
+        if (partition != moment.partition()) {
+            return new TransferAcross(transfer, partition, false).decideNew(state);
+        }
+        return transfer.note().isEmpty()
                 ? transfer.decideNew(state)
-                : new TransferAcross(transfer, partition, false).decideNew(state);
+                : new NotedTransfer(transfer).decideNew(state);
     }
 }

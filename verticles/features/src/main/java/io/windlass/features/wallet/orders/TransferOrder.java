@@ -1,6 +1,8 @@
 package io.windlass.features.wallet.orders;
 
+import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.ChannelAddress;
@@ -57,9 +59,20 @@ public record TransferOrder(
      * @param moment of the event
      */
     public void send(Channels channels, Moment moment) {
+        send(channels, moment, "", Labels.NONE);
+    }
+
+    /** Sends the order with the description and the metadata of its transfer. */
+    public void send(Channels channels, Moment moment, String description, Labels labels) {
         Transfer transfer =
-                Transfer.of(
-                        CommandId.of(id), tenant, from.accountId, to.accountId, amount, currency);
+                new Transfer(
+                        CommandId.of(id),
+                        tenant,
+                        AccountId.of(tenant, from.accountId),
+                        AccountId.of(tenant, to.accountId),
+                        amount,
+                        currency,
+                        new Note(description, labels.metadata(), Optional.empty()));
         channels.send(
                 moment,
                 ChannelAddress.of(from.partition, Crossings.SYSTEM),

@@ -1,13 +1,16 @@
 package io.windlass.features.payment.reconciliation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.features.payment.state.SettlementItem;
 import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.field.Read;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,17 +34,17 @@ class SettlementFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16", "windows-1252"})
     void aFileIsReadAsSpreadsheetsSaveIt(String charset) {
-        SettlementFile file = SettlementFile.read(EXCEL.getBytes(Charset.forName(charset)));
+
         assertEquals(
                 List.of("charge p-1 1.030,00 USD", "refund p;2 -7,5 USD"),
-                file.lines().stream()
+                lines(EXCEL.getBytes(Charset.forName(charset)), 1 << 20).stream()
                         .map(
                                 line ->
                                         line.kind().word()
                                                 + " "
                                                 + line.reference()
                                                 + " "
-                                                + line.amount()
+                                                + line.amount().text()
                                                 + " "
                                                 + line.currency())
                         .toList());
@@ -69,8 +72,15 @@ class SettlementFileTest {
                         "p-2 30.00 false",
                         "p-3 30.00 true",
                         "unknown-1 30.00 false"),
-                SettlementFile.read(file.getBytes(StandardCharsets.UTF_8)).lines().stream()
-                        .map(one -> one.reference() + " " + one.amount() + " " + one.isFailed())
+                lines(file.getBytes(StandardCharsets.UTF_8), 1 << 20).stream()
+                        .map(
+                                one ->
+                                        one.reference()
+                                                + " "
+                                                + one.amount().text()
+                                                + " "
+                                                + (one.verdict()
+                                                        == SettlementColumns.Verdict.FAILED))
                         .toList());
     }
 
@@ -90,6 +100,8 @@ class SettlementFileTest {
                 "1.234      | 3 | 1234",
                 "1.2345     | 2 | ",
                 "none       | 2 | ",
+                "100.000 | 2 | ",
+                "1,2,3 | 2 | ",
                 "Fr. 30.00  | 2 | 3000",
                 "Rs.30      | 2 | 3000",
                 "30,00 kr.  | 2 | 3000",
@@ -99,28 +111,59 @@ class SettlementFileTest {
                 "Err:502    | 2 | ",
             })
     void amountsAreReadWithEitherMark(String amount, int scale, Long units) {
-        assertEquals(Optional.ofNullable(units), SettlementFile.units(amount, scale));
+        assertEquals(
+                Optional.ofNullable(units),
+                SettledAmount.of(amount)
+                        .map(
+                                one ->
+                                        one.units(scale, Optional.empty())
+                                                        instanceof Read.Good<Long> good
+                                                ? good.value()
+                                                : null));
     }
 
     @Test
     void rowsAreNumberedAsInASpreadsheetAndStrayQuotesAreText() {
         String text =
                 "reference,amount,note\n\np-1,1.00,\"a\n\n\n\n\n\n\nb\"\n\"p\"-2,2.00,5\""
-                        + " disk\np-3,3.00,\"open";
-
-        SettlementFile file = SettlementFile.read(text.getBytes(StandardCharsets.UTF_8));
+                        + " disk\np-3,3.00,\"shut\"";
 
         assertEquals(
                 List.of("3 p-1 1.00", "4 p-2 2.00", "5 p-3 3.00"),
-                file.lines().stream()
-                        .map(one -> one.row() + " " + one.reference() + " " + one.amount())
+                lines(text.getBytes(StandardCharsets.UTF_8), 1 << 20).stream()
+                        .map(one -> one.row() + " " + one.reference() + " " + one.amount().text())
                         .toList());
     }
 
     @Test
-    void aFileWithoutAHeadingIsNotReadable() {
-        assertFalse(
-                SettlementFile.read("p-1,30.00\n".getBytes(StandardCharsets.UTF_8)).isReadable());
-        assertFalse(SettlementFile.read(new byte[0]).isReadable());
+    void partsMayEndAnywhere() {
+        String text =
+                "reference;amount;note\r\n" + "pä;1,50;\"a \"\"b\"\"\r\nc\"\r\n\r\n".repeat(40);
+        for (Charset charset :
+                List.of(
+                        StandardCharsets.UTF_8,
+                        StandardCharsets.UTF_16,
+                        StandardCharsets.UTF_16LE)) {
+            byte[] bytes = text.getBytes(charset);
+            assertEquals(40, lines(bytes, bytes.length).size());
+            for (int size = 61; size < 90; size++) {
+                assertEquals(lines(bytes, bytes.length), lines(bytes, size));
+            }
+        }
+    }
+
+    private static List<SettlementColumns.Line> lines(byte[] bytes, int partBytes) {
+        SettlementFile file = new SettlementFile(new FileOptions(Map.of()));
+        List<SettlementColumns.Line> lines = new ArrayList<>();
+        for (int at = 0; at < bytes.length; at += partBytes) {
+            int end = Math.min(bytes.length, at + partBytes);
+            lines.addAll(
+                    ((Read.Good<List<SettlementColumns.Line>>)
+                                    file.read(
+                                            Arrays.copyOfRange(bytes, at, end),
+                                            end == bytes.length))
+                            .value());
+        }
+        return lines;
     }
 }

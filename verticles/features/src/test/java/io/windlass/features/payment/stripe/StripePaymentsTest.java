@@ -210,7 +210,7 @@ class StripePaymentsTest {
                 "pending at Stripe",
                 "retry_at");
         Map<String, Object> made =
-                Map.of("status", "succeeded", "metadata", Map.of("refund_id", "r-1"));
+                Map.of("id", "re_1", "status", "succeeded", "metadata", Map.of("refund_id", "r-1"));
         assertEquals(
                 "GET",
                 shop.answer("refund", StripeModel.ok(Map.of("data", List.of(made)))).method());

@@ -206,9 +206,17 @@ public final class FeatureContract {
     /** Like {@link #eventsMet}, with requests to the endpoints whose path matches {@code paths}. */
     public static <S> Set<String> eventsMet(
             Feature<S> feature, String paths, long seed, int steps) {
-        List<Endpoint<S>> chosen =
-                feature.endpoints().stream().filter(one -> one.path().matches(paths)).toList();
-        return cover(feature, chosen, seed, steps).events();
+        return cover(feature, paths, seed, steps).events();
+    }
+
+    private static <S> Coverage cover(Feature<S> feature, String paths, long seed, int steps) {
+        var chosen = feature.endpoints().stream().filter(one -> one.path().matches(paths));
+        return cover(feature, chosen.toList(), seed, steps);
+    }
+
+    /** Like {@link #eventsMet(Feature, String, long, int)}, for the kinds of answers. */
+    public static <S> Set<String> answersMet(Feature<S> of, String paths, long seed, int steps) {
+        return cover(of, paths, seed, steps).answers();
     }
 
     /** Checks the run of {@code seed}, unless an earlier question about it has done so. */

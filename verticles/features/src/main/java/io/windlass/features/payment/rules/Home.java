@@ -1,5 +1,7 @@
-package io.windlass.features.payment.state;
+package io.windlass.features.payment.rules;
 
+import io.windlass.features.payment.state.Ledger;
+import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;

@@ -1,4 +1,4 @@
-package io.windlass.features.payment.state;
+package io.windlass.features.payment.sandbox;
 
 import io.windlass.kernel.record.StoredCode;
 import java.util.Optional;

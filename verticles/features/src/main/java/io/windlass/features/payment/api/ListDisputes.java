@@ -1,0 +1,56 @@
+package io.windlass.features.payment.api;
+
+import io.windlass.features.payment.rules.Listing;
+import io.windlass.features.payment.state.Dispute;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Tenant;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists the disputes of a tenant. */
+record ListDisputes(
+        @Tenant int tenant,
+        @Property("Only disputes with this status.") Optional<Dispute.Status> status,
+        @Property(value = "Only disputes of this payment.", example = "p-1")
+                Optional<String> paymentId,
+        @Listing.Limit int limit,
+        @Listing.Cursor Optional<String> cursor)
+        implements Listing<Dispute, Dispute.Shown> {
+    /** A page of disputes. */
+    record DisputeList(
+            @Property("The disputes, newest first.") List<Dispute.Shown> disputes,
+            @Property(value = "The cursor of the next page.", example = "dp_1")
+                    Optional<String> nextCursor)
+            implements RecordDocument {}
+
+    @Override
+    public Listing.Range<Dispute> range(Payments committed) {
+        return Listing.Range.of(committed.disputesByTenant, tenant);
+    }
+
+    @Override
+    public Optional<Dispute> find(Payments committed, String id) {
+        return committed.disputes.find(new Dispute.Id(tenant, id));
+    }
+
+    @Override
+    public String id(Dispute row) {
+        return row.id().disputeId();
+    }
+
+    @Override
+    public List<Dispute.Shown> items(Payments committed, Dispute row) {
+        return status.map(row.status()::equals).orElse(true)
+                        && paymentId.map(row.paymentId()::equals).orElse(true)
+                ? List.of(row.shown(committed))
+                : List.of();
+    }
+
+    @Override
+    public Document page(List<Dispute.Shown> items, Optional<String> nextCursor) {
+        return new DisputeList(items, nextCursor);
+    }
+}

@@ -1,0 +1,55 @@
+package io.windlass.features.payment.api;
+
+import io.windlass.features.payment.rules.Listing;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Payout;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Tenant;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists the payouts of a tenant. */
+record ListPayouts(
+        @Tenant int tenant,
+        @Property("Only payouts with this status.") Optional<Payout.Status> status,
+        @Property(value = "Only payouts to this seller.", example = "s1") Optional<String> sellerId,
+        @Listing.Limit int limit,
+        @Listing.Cursor Optional<String> cursor)
+        implements Listing<Payout, Payout.Shown> {
+    /** A page of payouts. */
+    record PayoutList(
+            @Property("The payouts, newest first.") List<Payout.Shown> payouts,
+            @Property(value = "The cursor of the next page.", example = "out-1")
+                    Optional<String> nextCursor)
+            implements RecordDocument {}
+
+    @Override
+    public Listing.Range<Payout> range(Payments committed) {
+        return Listing.Range.of(committed.payoutsByTenant, tenant);
+    }
+
+    @Override
+    public Optional<Payout> find(Payments committed, String id) {
+        return committed.payouts.find(new Payout.Id(tenant, id));
+    }
+
+    @Override
+    public String id(Payout row) {
+        return row.id().payoutId();
+    }
+
+    @Override
+    public List<Payout.Shown> items(Payments committed, Payout row) {
+        return status.map(row.status()::equals).orElse(true)
+                        && sellerId.map(row.sellerId()::equals).orElse(true)
+                ? List.of(row.shown(committed))
+                : List.of();
+    }
+
+    @Override
+    public Document page(List<Payout.Shown> items, Optional<String> nextCursor) {
+        return new PayoutList(items, nextCursor);
+    }
+}

@@ -1,0 +1,68 @@
+package io.windlass.features.payment.api;
+
+import io.windlass.features.payment.rules.ListPayments;
+import io.windlass.features.payment.rules.Listing;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.RefundStanding;
+import io.windlass.features.payment.state.SettlementItem;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Tenant;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists the refunds of a tenant. */
+record ListRefunds(
+        @Tenant int tenant,
+        @Property("Only refunds with this status.") Optional<RefundStanding.Status> status,
+        @Property(value = "Only refunds of this payment.", example = "p-1")
+                Optional<String> paymentId,
+        ListPayments.Period period,
+        @Listing.Limit int limit,
+        @Listing.Cursor Optional<String> cursor)
+        implements Listing<SettlementItem, Refund.Shown> {
+    /** A page of refunds. */
+    record RefundList(
+            @Property("The refunds, newest first.") List<Refund.Shown> refunds,
+            @Property(value = "The cursor of the next page.", example = "r-1")
+                    Optional<String> nextCursor)
+            implements RecordDocument {}
+
+    @Override
+    public Listing.Range<SettlementItem> range(Payments committed) {
+        return period.of(committed.refundsByTime, List.of((long) tenant));
+    }
+
+    @Override
+    public Optional<SettlementItem> find(Payments committed, String id) {
+        return committed.ours.find(SettlementItem.Id.of(tenant, SettlementItem.Kind.REFUND, id));
+    }
+
+    @Override
+    public String id(SettlementItem row) {
+        return row.reference();
+    }
+
+    /** The index also has the entries of disputes, which are no refunds. */
+    @Override
+    public List<Refund.Shown> items(Payments committed, SettlementItem row) {
+        return committed
+                .refunds
+                .find(new Refund.Id(tenant, row.reference()))
+                .filter(refund -> paymentId.map(refund.paymentId()::equals).orElse(true))
+                .filter(
+                        refund ->
+                                status.map(committed.books.standing(refund).status()::equals)
+                                        .orElse(true))
+                .map(refund -> refund.shown(committed))
+                .stream()
+                .toList();
+    }
+
+    @Override
+    public Document page(List<Refund.Shown> items, Optional<String> nextCursor) {
+        return new RefundList(items, nextCursor);
+    }
+}

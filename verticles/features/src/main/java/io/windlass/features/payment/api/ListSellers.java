@@ -1,0 +1,66 @@
+package io.windlass.features.payment.api;
+
+import io.windlass.features.payment.rules.Listing;
+import io.windlass.features.payment.state.Seller;
+import io.windlass.features.payment.state.StripeTransfer;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.query.Survey;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.Cut;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Lists the sellers of a tenant by id. They have no index, so a worker reads them. */
+record ListSellers(
+        @Tenant int tenant, @Listing.Limit int limit, @Listing.Cursor Optional<String> cursor)
+        implements Survey<List<Seller.Shown>> {
+    /** A page of sellers. */
+    record SellerList(
+            @Property("The sellers, by id.") List<Seller.Shown> sellers,
+            @Property(value = "The cursor of the next page.", example = "s1")
+                    Optional<String> nextCursor)
+            implements RecordDocument {}
+
+    @Override
+    public List<Seller.Shown> part(Cut cut, Moment moment) {
+        TreeMap<String, Seller> first = new TreeMap<>();
+        Seller.ROWS.forEach(
+                cut,
+                seller -> {
+                    if (seller.id().tenant() == tenant
+                            && seller.id().sellerId().compareTo(cursor.orElse("")) > 0) {
+                        first.put(seller.id().sellerId(), seller);
+                    }
+                    if (first.size() > limit + 1) {
+                        first.pollLastEntry();
+                    }
+                });
+        Map<Seller.Id, String> accounts = new HashMap<>();
+        StripeTransfer.Destination.ROWS.forEach(
+                cut,
+                one -> {
+                    if (first.containsKey(one.id().sellerId())) {
+                        accounts.put(one.id(), one.account());
+                    }
+                });
+        return first.values().stream()
+                .map(seller -> seller.shown(accounts.getOrDefault(seller.id(), "")))
+                .toList();
+    }
+
+    @Override
+    public Answer join(List<List<Seller.Shown>> parts) {
+        List<Seller.Shown> all = parts.stream().flatMap(List::stream).toList();
+        Optional<String> next =
+                all.size() > limit
+                        ? Optional.of(all.get(limit - 1).id().sellerId())
+                        : Optional.empty();
+        return Answer.done(new SellerList(all.stream().limit(limit).toList(), next));
+    }
+}

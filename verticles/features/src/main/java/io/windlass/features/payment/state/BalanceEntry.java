@@ -1,0 +1,79 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.StoredCode;
+import java.util.List;
+
+/**
+ * A change of the balance at a provider; Stripe calls it a balance transaction.
+ *
+ * @param entryId the provider's id
+ * @param gross the change before the fee
+ * @param fee minor units in the currency of {@code gross}
+ * @param source the object that caused it
+ */
+public record BalanceEntry(String entryId, Kind kind, Amount gross, long fee, Origin source) {
+    /** The kinds of entry. */
+    public enum Kind implements StoredCode {
+        /** A charge, a refund or a dispute, or the reversal of one. */
+        PAYMENT(1, Ledger.UNALLOCATED),
+        /** A transfer to a connected account, or its reversal. */
+        TRANSFER(2, Ledger.UNALLOCATED),
+        /** A fee that belongs to no other entry. */
+        FEE(3, Ledger.COSTS),
+        /** A payout to the bank, or its reversal. */
+        BANK(4, Ledger.SETTLED),
+        /** A top-up, a reserve, or anything else. */
+        OTHER(5, Ledger.UNALLOCATED);
+
+        private final int code;
+        private final String account;
+
+        Kind(int code, String account) {
+            this.code = code;
+            this.account = account;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+
+        /** The account for an entry that belongs to none of our payments and payouts. */
+        String account() {
+            return account;
+        }
+    }
+
+    /** Signed minor units. */
+    public record Amount(Denomination money, long units) {}
+
+    /**
+     * The object that caused an entry.
+     *
+     * @param sourceId the provider's id
+     * @param subject its payment intent, or our id of a payout; empty if it has neither
+     * @param amount its amount in the buyer's currency, with the sign of the entry
+     * @param reports its state, if it is a refund, a dispute or a failed charge
+     */
+    public record Origin(
+            String sourceId,
+            String subject,
+            Amount amount,
+            @Property(value = "", max = 1) List<ProviderReport> reports) {}
+
+    /**
+     * An entry that is booked, or the source of one that belongs to no payment.
+     *
+     * @param isFinal false while it may still turn out to belong to a payment
+     */
+    public record Booked(Id id, boolean isFinal) {
+        static final RecordTable<Id, Booked> ROWS =
+                RecordTable.of("payment-balance-entries", Id.class, Booked.class);
+    }
+
+    /** Names an entry or its source. */
+    public record Id(StripeFeed.Id feed, String name) {}
+}

@@ -1,0 +1,241 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.TableSource;
+import java.util.List;
+
+/**
+ * The tables that keep the money of each provider and mode apart. The highest {@link Psp} that a
+ * tenant has used has the plain account names; {@link Sorting} moves the others out.
+ */
+public final class Books {
+    static final List<RowType<?>> TABLES =
+            List.of(
+                    TenantBooks.ROWS,
+                    PaymentStanding.ROWS,
+                    PayoutStanding.ROWS,
+                    RefundStanding.ROWS,
+                    ModeBalance.ROWS,
+                    ProviderTotal.ROWS);
+
+    public final Records<Integer, TenantBooks> tenants;
+    public final Records<ProviderTotal.Id, ProviderTotal> totals;
+    public final SortedRecords<TenantBooks> tenantsByStage;
+
+    /** The failed refunds of late charges, by tenant. */
+    public final SortedRecords<RefundStanding> unreturned;
+
+    final Records<Payment.Id, PaymentStanding> payments;
+    final Records<Payout.Id, PayoutStanding> payouts;
+    final Records<Refund.Id, RefundStanding> refunds;
+    final Records<ModeBalance.Id, ModeBalance> balances;
+    final SortedRecords<ProviderTotal> totalsByTenant;
+    private final Payments state;
+
+    Books(TableSource source, Payments state) {
+        this.state = state;
+        this.tenants = TenantBooks.ROWS.in(source);
+        this.payments = PaymentStanding.ROWS.in(source);
+        this.payouts = PayoutStanding.ROWS.in(source);
+        this.refunds = RefundStanding.ROWS.in(source);
+        this.balances = ModeBalance.ROWS.in(source);
+        this.totals = ProviderTotal.ROWS.in(source);
+        this.tenantsByStage = tenants.sortedBy(one -> one.cursor().stage().code());
+        this.totalsByTenant = totals.sortedBy(one -> one.id().tenant());
+        this.unreturned =
+                refunds.sortedBy(one -> one.isUnreturned() ? one.id().tenant() : Long.MIN_VALUE);
+    }
+
+    /** Whether the tenant has {@link TenantBooks}. */
+    public boolean isOpen(int tenant) {
+        return tenants.contains(tenant);
+    }
+
+    /** Whether {@link #open} would change anything. */
+    public boolean lacks(int tenant, Psp psp) {
+        return tenants.find(tenant).filter(books -> books.main().compareTo(psp) >= 0).isEmpty();
+    }
+
+    /**
+     * Opens the books, or hands their plain accounts to a higher provider. Format 3 events only.
+     */
+    public void open(int tenant, Psp psp) {
+        if (lacks(tenant, psp)) {
+            boolean isSorted =
+                    !psp.isStripe() || (state.payments.count() == 0 && totals.count() == 0);
+            tenants.put(
+                    new TenantBooks(
+                            tenant,
+                            psp,
+                            isSorted ? TenantBooks.Cursor.LAST : TenantBooks.Cursor.FIRST,
+                            tenants.find(tenant).filter(TenantBooks::hasOldSessions).isPresent()));
+        }
+    }
+
+    /** The provider whose money has the plain account names. */
+    public Psp main(int tenant) {
+        return tenants.find(tenant).map(TenantBooks::main).orElse(Psp.SANDBOX);
+    }
+
+    /** Whether no money is on its way to other accounts. */
+    public boolean isSorted(int tenant) {
+        return tenants.find(tenant).map(TenantBooks::isSorted).orElse(true);
+    }
+
+    /** The accounts for new money of a provider. */
+    public Accounts accounts(int tenant, Psp psp) {
+        return new Accounts(
+                tenant, psp, tenants.find(tenant).filter(books -> books.main() != psp).isPresent());
+    }
+
+    /** The mode that is assumed for rows of format 2 that were made at Stripe. */
+    public Psp oldStripe(int tenant) {
+        return main(tenant).isLive() ? Psp.STRIPE_LIVE : Psp.STRIPE_TEST;
+    }
+
+    public PaymentStanding standing(Payment payment) {
+        return payments.find(payment.id())
+                .orElseGet(
+                        () ->
+                                PaymentStanding.of(
+                                        payment.id(),
+                                        new Accounts(payment.id().tenant(), psp(payment), false)));
+    }
+
+    /** The secret of a checkout names its provider. In format 2 only the id of its session does. */
+    private Psp psp(Payment payment) {
+        return Psp.ofSecret(payment.checkout().secret())
+                .or(() -> state.sessions.find(payment.id()).map(this::psp))
+                .orElse(Psp.SANDBOX);
+    }
+
+    private Psp psp(StripeSession session) {
+        if (session.sessionId().startsWith("cs_live_")) {
+            return Psp.STRIPE_LIVE;
+        }
+        return session.sessionId().startsWith("cs_test_")
+                ? Psp.STRIPE_TEST
+                : oldStripe(session.id().tenant());
+    }
+
+    /** Fixes the accounts of a payment that has just opened. Called by events only. */
+    public void place(Payment payment) {
+        int tenant = payment.id().tenant();
+        if (!isOpen(tenant)) {
+            return;
+        }
+        Accounts accounts = accounts(tenant, psp(payment));
+        if (accounts.isApart() || Psp.ofSecret(payment.checkout().secret()).isEmpty()) {
+            payments.put(PaymentStanding.of(payment.id(), accounts));
+        }
+        if (accounts.psp().isStripe()) {
+            state.stripe.begin(new StripeFeed.Id(tenant, accounts.psp()), payment.createdAtNanos());
+        }
+    }
+
+    public PayoutStanding standing(Payout.Id id) {
+        return payouts.find(id)
+                .orElseGet(
+                        () -> {
+                            Psp psp =
+                                    state.transfers.contains(id)
+                                            ? oldStripe(id.tenant())
+                                            : main(id.tenant());
+                            return PayoutStanding.of(
+                                    id, new Accounts(id.tenant(), psp, false), false);
+                        });
+    }
+
+    public RefundStanding standing(Refund refund) {
+        return refunds.find(refund.id())
+                .orElseGet(
+                        () ->
+                                RefundStanding.of(
+                                        refund.id(),
+                                        refund.orderId().isEmpty()
+                                                ? RefundStanding.Origin.LATE_CHARGE
+                                                : RefundStanding.Origin.REQUEST,
+                                        state.refunding.contains(refund.id())
+                                                ? RefundStanding.Status.PENDING
+                                                : RefundStanding.Status.SUCCEEDED));
+    }
+
+    public ModeBalance balance(Seller.Id seller, Psp psp) {
+        ModeBalance.Id id = new ModeBalance.Id(seller, psp);
+        return balances.find(id).orElse(new ModeBalance(id, 0, 0, 0, 0, 0));
+    }
+
+    /** A seller with only its money at one provider. */
+    public Seller at(Seller seller, Psp psp) {
+        ModeBalance apart = balance(seller.id(), psp);
+        Seller plain =
+                accounts(seller.id().tenant(), psp).isApart()
+                        ? seller.plus(-seller.pending(), -seller.payable(), -seller.paidOut())
+                        : seller;
+        return plain.plus(apart.pending(), apart.payable(), apart.paidOut());
+    }
+
+    /** Changes the balances of a seller. Called by events only. */
+    public void credit(
+            Accounts accounts, String sellerId, long pending, long payable, long paidOut) {
+        Seller.Id id = new Seller.Id(accounts.tenant(), sellerId);
+        if (accounts.isApart()) {
+            balances.put(balance(id, accounts.psp()).plus(pending, payable, paidOut));
+        } else {
+            state.sellers.put(state.sellers.find(id).orElseThrow().plus(pending, payable, paidOut));
+        }
+    }
+
+    /** Moves money from the provider's account to {@code id}. Called by events only. */
+    void book(
+            ProviderTotal.Id id, Denomination money, long amount, Purpose purpose, Moment moment) {
+        if (amount == 0) {
+            return;
+        }
+        ProviderTotal before =
+                totals.find(id)
+                        .orElse(
+                                new ProviderTotal(
+                                        id, accounts(id.tenant(), id.psp()).isApart(), money, 0));
+        totals.put(new ProviderTotal(id, before.isApart(), money, before.balance() + amount));
+        state.ledger
+                .entry(before.accounts(), money, purpose, moment)
+                .move(Ledger.PROVIDER + money.code(), id.account(), amount);
+    }
+
+    /**
+     * The money of a seller at one provider that {@link Seller} does not count, in minor units.
+     *
+     * @param pending in the accounts that are apart, as are {@code payable} and {@code paidOut}
+     * @param disputed the sum of open disputes, in either set of accounts
+     * @param claimedSequence the last event in which the provider took money from the seller
+     */
+    public record ModeBalance(
+            Id id, long pending, long payable, long paidOut, long disputed, long claimedSequence) {
+        static final RecordTable<Id, ModeBalance> ROWS =
+                RecordTable.of("seller-mode-balances", Id.class, ModeBalance.class);
+
+        /** Names a balance. */
+        public record Id(Seller.Id seller, Psp psp) {}
+
+        ModeBalance plus(long morePending, long morePayable, long morePaidOut) {
+            return new ModeBalance(
+                    id,
+                    pending + morePending,
+                    payable + morePayable,
+                    paidOut + morePaidOut,
+                    disputed,
+                    claimedSequence);
+        }
+
+        ModeBalance claimed(long moreDisputed, long sequence) {
+            return new ModeBalance(
+                    id, pending, payable, paidOut, disputed + moreDisputed, sequence);
+        }
+    }
+}

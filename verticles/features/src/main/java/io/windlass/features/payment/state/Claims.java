@@ -1,0 +1,51 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.record.Property;
+
+/**
+ * Money that the provider has taken from a payment without our request, in minor units.
+ *
+ * @param refunded by refunds that were made at the provider
+ * @param disputed by open disputes
+ * @param lost by lost disputes, and by the failure of the charge
+ * @param corrected by corrections; negative if the provider has more than the payment's amount
+ */
+public record Claims(long refunded, long disputed, long lost, long corrected) {
+    static final Claims NONE = new Claims(0, 0, 0, 0);
+    static final int KINDS = 4;
+
+    /** Claims as clients see them. */
+    public record Shown(
+            @Property(value = "The amount in open disputes.", example = "0.00") String disputed,
+            @Property(value = "The amount of lost disputes and failed charges.", example = "0.00")
+                    String chargedBack,
+            @Property(
+                            value = "The amount that reconciliations have added; may be negative.",
+                            example = "0.00")
+                    String correction) {}
+
+    static Claims of(long[] kinds) {
+        return new Claims(kinds[0], kinds[1], kinds[2], kinds[3]);
+    }
+
+    long[] kinds() {
+        return new long[] {refunded, disputed, lost, corrected};
+    }
+
+    public long total() {
+        return refunded + disputed + lost + corrected;
+    }
+
+    Claims plus(Claims more) {
+        return new Claims(
+                refunded + more.refunded,
+                disputed + more.disputed,
+                lost + more.lost,
+                corrected + more.corrected);
+    }
+
+    public Shown shown(Denomination money) {
+        return new Shown(money.format(disputed), money.format(lost), money.format(-corrected));
+    }
+}

@@ -1,0 +1,219 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A buyer's objection to a charge.
+ *
+ * @param fee the provider's fee, if it is in the payment's currency
+ * @param sequence of the event that recorded it
+ * @param retry the schedule of look-ups at Stripe, which end with its outcome
+ */
+public record Dispute(
+        Id id,
+        String paymentId,
+        long amount,
+        Status status,
+        String reason,
+        long fee,
+        long sequence,
+        Retry retry) {
+    static final RecordTable<Id, Dispute> ROWS =
+            RecordTable.of("payment-disputes", Id.class, Dispute.class);
+
+    /** The references in settlement files; the id of the payment follows. */
+    public static final String WITHDRAWN = "dispute ";
+
+    public static final String REINSTATED = "dispute_reversal ";
+
+    private static final long POLL_NANOS = 6 * 3_600_000_000_000L;
+
+    /** Names a dispute. */
+    public record Id(
+            @Tenant int tenant,
+            @Property(value = "The provider's id of the dispute.", example = "dp_1")
+                    String disputeId) {}
+
+    /** The states of a dispute. It only ever moves to a later one: a bank may reverse a loss. */
+    public enum Status implements StoredCode {
+        /** The bank asks about the charge and has taken no money. */
+        INQUIRY(1, WebhookEvents.DISPUTE_OPENED),
+        /** The inquiry ended without a chargeback. */
+        CLOSED(2, WebhookEvents.DISPUTE_CLOSED),
+        /** The bank has taken the money and has yet to decide. */
+        OPEN(3, WebhookEvents.DISPUTE_OPENED),
+        /** The buyer keeps the money. */
+        LOST(4, WebhookEvents.DISPUTE_LOST),
+        /** The money is back. */
+        WON(5, WebhookEvents.DISPUTE_WON);
+
+        private final int code;
+        private final String event;
+
+        Status(int code, String event) {
+            this.code = code;
+            this.event = event;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+
+        @Override
+        public String word() {
+            return name();
+        }
+
+        /** Whether the bank has taken the money at some time. */
+        boolean isChargeback() {
+            return compareTo(OPEN) >= 0;
+        }
+    }
+
+    /** A dispute as clients see it. */
+    public record Shown(
+            Id id,
+            @Property(value = "The payment.", example = "p-1") String paymentId,
+            @Property(value = "The orders of the payment.", example = "o-1") List<String> orderIds,
+            @Property(value = "The disputed amount.", example = "30.00") String amount,
+            @Property(value = "The currency.", example = "USD") String currency,
+            @Property("The status.") Status status,
+            @Property(value = "The provider's word for the reason.", example = "fraudulent")
+                    String reason,
+            @Property(value = "The provider's fee.", example = "15.00") String fee,
+            @Property(
+                            value = "The time at which the node heard of it.",
+                            example = "2027-01-01T09:00:00.000000000Z")
+                    long createdAtNanos,
+            Psp.Shown psp)
+            implements RecordDocument {}
+
+    public Payment.Id payment() {
+        return new Payment.Id(id.tenant(), paymentId);
+    }
+
+    public Shown shown(Payments state) {
+        Payment payment = state.payments.find(payment()).orElseThrow();
+        Denomination money = payment.money();
+        return new Shown(
+                id,
+                paymentId,
+                payment.orderIds(),
+                money.format(amount),
+                money.code(),
+                status,
+                reason,
+                money.format(fee),
+                retry.firstNanos(),
+                state.books.standing(payment).psp().shown());
+    }
+
+    /** Whether a report about a dispute would change anything. */
+    static boolean isNews(Payments state, Payment.Id payment, ProviderReport report) {
+        return state.disputes
+                .find(new Id(payment.tenant(), report.providerId()))
+                .map(
+                        known ->
+                                known.payment().equals(payment)
+                                        && known.status.compareTo(report.disputeStatus()) < 0)
+                .orElse(report.amount() > 0);
+    }
+
+    /** Takes a report that {@link #isNews}. Called by events only. */
+    static void take(Payments state, Payment payment, ProviderReport report, Moment moment) {
+        Id id = new Id(payment.id().tenant(), report.providerId());
+        Optional<Dispute> known = state.disputes.find(id);
+        Dispute before =
+                known.orElse(
+                        new Dispute(
+                                id,
+                                payment.id().paymentId(),
+                                report.amount(),
+                                Status.INQUIRY,
+                                report.reason(),
+                                0,
+                                moment.sequence(),
+                                Retry.now(moment.timeNanos())));
+        Status status = report.disputeStatus();
+        long amount =
+                before.status.isChargeback() || report.amount() == 0
+                        ? before.amount
+                        : report.amount();
+        Dispute after =
+                new Dispute(
+                        id,
+                        before.paymentId,
+                        amount,
+                        status,
+                        before.reason,
+                        before.fee,
+                        before.sequence,
+                        before.retry);
+        state.disputes.put(after.polled(state, moment));
+        if (status.isChargeback() && !before.status.isChargeback()) {
+            after.book(state, SettlementItem.Kind.REFUND, WITHDRAWN, moment);
+        }
+        if (status == Status.WON) {
+            after.book(state, SettlementItem.Kind.CHARGE, REINSTATED, moment);
+        }
+        Claiming claiming = new Claiming(state, payment.id(), moment);
+        String step = "dispute " + status.word().toLowerCase(Locale.ROOT);
+        claiming.add(
+                new Claims(
+                        0,
+                        after.in(Status.OPEN) - before.in(Status.OPEN),
+                        after.in(Status.LOST) - before.in(Status.LOST),
+                        0),
+                Purpose.of(step, payment).with("dispute_id", id.disputeId()));
+        claiming.note(step + ": " + id.disputeId());
+        if (known.isEmpty() && !status.event.equals(WebhookEvents.DISPUTE_OPENED)) {
+            state.announce(id.tenant(), id.disputeId(), WebhookEvents.DISPUTE_OPENED, moment);
+        }
+        state.announce(id.tenant(), id.disputeId(), status.event, moment);
+    }
+
+    private long in(Status wanted) {
+        return status == wanted ? amount : 0;
+    }
+
+    private void book(Payments state, SettlementItem.Kind kind, String prefix, Moment moment) {
+        Denomination money = state.payments.find(payment()).orElseThrow().money();
+        SettlementItem item =
+                SettlementItem.of(
+                        id.tenant(), kind, prefix + paymentId, money, amount, moment.timeNanos());
+        item.addTo(state.ours);
+        new Adjustments(state, moment).release(item);
+    }
+
+    /**
+     * A copy with the next look-up. A loss moves no money, so no balance transaction reports it.
+     */
+    public Dispute polled(Payments state, Moment moment) {
+        boolean isAwaited =
+                (status == Status.INQUIRY || status == Status.OPEN)
+                        && state.sessions.contains(payment());
+        Retry next =
+                isAwaited
+                        ? new Retry(
+                                retry.attempts() + 1,
+                                retry.firstNanos(),
+                                moment.timeNanos() + POLL_NANOS)
+                        : retry.done();
+        return new Dispute(id, paymentId, amount, status, reason, fee, sequence, next);
+    }
+
+    Dispute plusFee(long more) {
+        return new Dispute(id, paymentId, amount, status, reason, fee + more, sequence, retry);
+    }
+}

@@ -1,0 +1,90 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordTable;
+import java.util.List;
+
+/**
+ * The accounts of a payment, and all that its provider has reported since the charge. {@link
+ * Order#refunded} counts the claims on an order too, so that no rule can spend that money again.
+ *
+ * @param claims on the whole payment; they may exceed what its orders have left
+ * @param shares of the orders, by index; empty while all are {@link Share#NONE}
+ * @param unreturned the failed refunds of a charge that came after the payment's end
+ * @param fee the provider's fees, if they are in the payment's currency
+ */
+public record PaymentStanding(
+        Payment.Id id,
+        Accounts accounts,
+        Claims claims,
+        @Property(value = "", max = Payment.ORDERS_MAX) List<Share> shares,
+        long unreturned,
+        long fee,
+        Failure failure) {
+    public static final RecordTable<Payment.Id, PaymentStanding> ROWS =
+            RecordTable.of("payment-standings", Payment.Id.class, PaymentStanding.class);
+
+    /** The claims that one order bears, and the sum of its failed refunds. */
+    public record Share(Claims claims, long failedRefunds) {
+        static final Share NONE = new Share(Claims.NONE, 0);
+    }
+
+    /**
+     * The failure of a charge.
+     *
+     * @param atNanos the time at which the provider took it back; 0 if it never had the money
+     * @param doubtedCharge a charge at Stripe that has failed, and may be the one that paid
+     */
+    public record Failure(boolean isFailed, long atNanos, String doubtedCharge) {}
+
+    public static PaymentStanding of(Payment.Id id, Accounts accounts) {
+        return new PaymentStanding(
+                id, accounts, Claims.NONE, List.of(), 0, 0, new Failure(false, 0, ""));
+    }
+
+    public Psp psp() {
+        return accounts.psp();
+    }
+
+    public Share share(int index) {
+        return shares.isEmpty() ? Share.NONE : shares.get(index);
+    }
+
+    /** The money of the payment that belongs to no order; negative if the provider took more. */
+    public long unallocated() {
+        return unreturned
+                - claims.total()
+                + shares.stream().mapToLong(share -> share.claims.total()).sum();
+    }
+
+    /** The amount that refunds have given back or are giving back. */
+    public long refunded(Payment payment) {
+        return payment.refunded() - unallocated() - claims.total() + claims.refunded();
+    }
+
+    /** The same for the order at {@code index}. */
+    public long refunded(Payment payment, int index) {
+        Order order = payment.orders().get(index);
+        Claims borne = share(index).claims;
+        long before = payment.orders().stream().limit(index).mapToLong(Order::amount).sum();
+        long owed = Math.min(order.amount(), Math.max(0, unreturned - claims.refunded() - before));
+        return order.refunded() - borne.total() + borne.refunded() - owed;
+    }
+
+    PaymentStanding in(Accounts other) {
+        return new PaymentStanding(id, other, claims, shares, unreturned, fee, failure);
+    }
+
+    PaymentStanding with(Claims all, List<Share> borne) {
+        return new PaymentStanding(id, accounts, all, borne, unreturned, fee, failure);
+    }
+
+    PaymentStanding plus(long moreUnreturned, long moreFee) {
+        return new PaymentStanding(
+                id, accounts, claims, shares, unreturned + moreUnreturned, fee + moreFee, failure);
+    }
+
+    PaymentStanding with(Failure other) {
+        return new PaymentStanding(id, accounts, claims, shares, unreturned, fee, other);
+    }
+}

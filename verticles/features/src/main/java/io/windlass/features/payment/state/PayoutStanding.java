@@ -1,0 +1,38 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.kernel.record.RecordTable;
+
+/**
+ * The accounts of a payout, and the way that its money took.
+ *
+ * @param isManual whether somebody has paid the seller outside the provider
+ * @param reason of a failure that no answer of Stripe gave
+ */
+public record PayoutStanding(
+        Payout.Id id, Accounts accounts, boolean isManual, Progress transfer, String reason) {
+    public static final RecordTable<Payout.Id, PayoutStanding> ROWS =
+            RecordTable.of("payout-standings", Payout.Id.class, PayoutStanding.class);
+
+    /**
+     * The transfer at Stripe.
+     *
+     * @param isEntered whether its balance transaction is booked
+     */
+    public record Progress(boolean isMade, boolean isEntered, boolean isReversed) {
+        boolean hasLeft() {
+            return isMade && !isReversed;
+        }
+    }
+
+    public static PayoutStanding of(Payout.Id id, Accounts accounts, boolean isManual) {
+        return new PayoutStanding(id, accounts, isManual, new Progress(false, false, false), "");
+    }
+
+    PayoutStanding in(Accounts other) {
+        return new PayoutStanding(id, other, isManual, transfer, reason);
+    }
+
+    PayoutStanding with(Progress next, String newReason) {
+        return new PayoutStanding(id, accounts, isManual, next, newReason);
+    }
+}

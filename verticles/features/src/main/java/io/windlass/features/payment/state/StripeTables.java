@@ -1,0 +1,137 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.kernel.record.RecordFollower;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.TableSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The tables of format 3 about Stripe: own accounts, payment intents and balance transactions. */
+public final class StripeTables {
+    static final List<RowType<?>> TABLES =
+            List.of(StripeAccount.ROWS, Intent.ROWS, StripeFeed.ROWS, BalanceEntry.Booked.ROWS);
+
+    /** Charges in quick succession share one round of the feed. */
+    private static final long AFTER_CHARGE_NANOS = 5_000_000_000L;
+
+    public final Records<Integer, StripeAccount> accounts;
+    public final Records<StripeFeed.Id, StripeFeed> feeds;
+    public final SortedRecords<StripeFeed> feedsByTime;
+    final Records<BalanceEntry.Id, BalanceEntry.Booked> entries;
+    private final Records<BalanceEntry.Id, Intent> intents;
+    private final Set<Integer> tenantsWithSessions = new HashSet<>();
+    private final Payments state;
+
+    /** The payment of a payment intent, by which Stripe names refunds and disputes. */
+    record Intent(BalanceEntry.Id id, String paymentId) {
+        static final RecordTable<BalanceEntry.Id, Intent> ROWS =
+                RecordTable.of("stripe-intents", BalanceEntry.Id.class, Intent.class);
+    }
+
+    StripeTables(TableSource source, Payments state) {
+        this.state = state;
+        this.accounts = StripeAccount.ROWS.in(source);
+        this.feeds = StripeFeed.ROWS.in(source);
+        this.feedsByTime = feeds.sortedBy(one -> one.retry().nextNanos());
+        this.entries = BalanceEntry.Booked.ROWS.in(source);
+        this.intents = Intent.ROWS.in(source);
+        state.sessions.follow(
+                new RecordFollower<>() {
+                    @Override
+                    public void leaves(int row, StripeSession session) {}
+
+                    @Override
+                    public void enters(int row, StripeSession session) {
+                        tenantsWithSessions.add(session.id().tenant());
+                    }
+
+                    @Override
+                    public long memoryBytes() {
+                        return 0;
+                    }
+                });
+    }
+
+    /** The provider of a tenant's new payments on a node with {@code ofNode}. */
+    public Psp psp(int tenant, Psp ofNode) {
+        return accounts.find(tenant).map(StripeAccount::psp).orElse(ofNode);
+    }
+
+    /** Whether the tenant has a payment at Stripe. Committed rows only. */
+    public boolean hasSessions(int tenant) {
+        return tenantsWithSessions.contains(tenant);
+    }
+
+    /** The payment of a payment intent. */
+    public Optional<Payment> payment(StripeFeed.Id feed, String intent) {
+        return intents.find(new BalanceEntry.Id(feed, intent))
+                .flatMap(
+                        one -> state.payments.find(new Payment.Id(feed.tenant(), one.paymentId())));
+    }
+
+    /** Whether an entry, or an entry with this source, is booked for good. */
+    public boolean isBooked(StripeFeed.Id feed, String name) {
+        return entries.find(new BalanceEntry.Id(feed, name))
+                .filter(BalanceEntry.Booked::isFinal)
+                .isPresent();
+    }
+
+    boolean lacksIntent(StripeSession session) {
+        return !session.intent().isEmpty()
+                && !intents.contains(new BalanceEntry.Id(feed(session.id()), session.intent()));
+    }
+
+    /** Records the payment intent of a session, if it has one. Called by events only. */
+    public void index(StripeSession session) {
+        if (state.books.isOpen(session.id().tenant()) && lacksIntent(session)) {
+            intents.put(
+                    new Intent(
+                            new BalanceEntry.Id(feed(session.id()), session.intent()),
+                            session.id().paymentId()));
+        }
+    }
+
+    /** Records the payment intent of a payment from format 2, and has its entries read. */
+    void adopt(Payment payment, Psp psp, Moment moment) {
+        StripeFeed.Id id = new StripeFeed.Id(payment.id().tenant(), psp);
+        index(state.sessions.find(payment.id()).orElseThrow());
+        begin(id, payment.createdAtNanos());
+        feeds.put(feeds.find(id).orElseThrow().rewound(payment.createdAtNanos()).woken(0, moment));
+    }
+
+    void begin(StripeFeed.Id id, long nanos) {
+        if (!feeds.contains(id)) {
+            feeds.put(StripeFeed.begin(id, nanos));
+        }
+    }
+
+    /** Has the entries of a new charge read, again if they came before it was booked. */
+    void charged(Payment payment, Moment moment) {
+        if (state.sessions.contains(payment.id())) {
+            feeds.find(feed(payment.id()))
+                    .map(
+                            feed ->
+                                    feed.wishes().strayNanos() >= payment.createdAtNanos()
+                                            ? feed.rewound(payment.createdAtNanos())
+                                            : feed)
+                    .ifPresent(feed -> feeds.put(feed.woken(AFTER_CHARGE_NANOS, moment)));
+        }
+    }
+
+    /** Asks for a round of a feed, if it exists. Called by events only. */
+    public void wake(StripeFeed.Id id, long delayNanos, Moment moment) {
+        feeds.find(id).ifPresent(feed -> feeds.put(feed.woken(delayNanos, moment)));
+    }
+
+    /** The account that a payment was made at. */
+    public StripeFeed.Id feed(Payment.Id id) {
+        return new StripeFeed.Id(
+                id.tenant(), state.books.standing(state.payments.find(id).orElseThrow()).psp());
+    }
+}

@@ -1,0 +1,171 @@
+package io.windlass.features.payment.stripe;
+
+import io.windlass.features.payment.rules.Home;
+import io.windlass.features.payment.rules.ReportCommand;
+import io.windlass.features.payment.rules.StripeCommand;
+import io.windlass.features.payment.state.BalanceEntry;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.ProviderReport;
+import io.windlass.features.payment.state.Psp;
+import io.windlass.features.payment.state.StripeAccount;
+import io.windlass.features.payment.state.StripeFeed;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.effect.JsonMembers;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A webhook of Stripe: a question that finds its payment, then a command. Refunds and disputes name
+ * only a payment intent, so on the node's account any tenant may have the payment. Used once.
+ */
+final class StripeWebhook implements Verb.Gathering<Payments>, Question<Payments> {
+    private static final int FEEDS_MAX = 100_000;
+    private static final Answer FOUND = Answer.done(out -> {});
+
+    private final String type;
+    private final JsonMembers object;
+    private final PaymentSettings settings;
+
+    /** The tenant whose own account has sent it; empty for the node's account. */
+    private final Optional<Integer> sender;
+
+    private Optional<StripeAccount> account = Optional.empty();
+    private Optional<Payment.Id> payment = Optional.empty();
+
+    StripeWebhook(JsonMembers event, PaymentSettings settings, Optional<Integer> sender) {
+        this.type = event.text("type").orElse("");
+        this.object = event.object("data").object("object");
+        this.settings = settings;
+        this.sender = sender;
+    }
+
+    /** The payment that the metadata of a session name. */
+    private Payment.Id named() {
+        JsonMembers metadata = object.object("metadata");
+        String tenant = metadata.text("tenant").orElse("");
+        return new Payment.Id(
+                sender.orElse(tenant.matches("[0-9]{1,9}") ? Integer.parseInt(tenant) : 0),
+                StripeObjects.id(metadata, "payment_id"));
+    }
+
+    boolean isOfSession() {
+        return type.startsWith("checkout.session.");
+    }
+
+    /** The command for a webhook about a session of the node's account, which needs no question. */
+    Verb.Intent<Payments> ofSession() {
+        return Home.intent(
+                named().tenant(), StripeCommand.NoteSession.ofWebhook(named(), type, object));
+    }
+
+    /** The secret of the sender's account, once the question is answered; empty for none. */
+    String secret() {
+        return account.map(StripeAccount::webhookSecret).orElse("");
+    }
+
+    @Override
+    public Question<Payments> question(int index) {
+        return this;
+    }
+
+    @Override
+    public Optional<Answer> answer() {
+        return Optional.of(FOUND);
+    }
+
+    @Override
+    public Finding<Payments> ask(Payments committed, Moment now) {
+        account = account.or(() -> sender.flatMap(committed.stripe.accounts::find));
+        if (isOfSession()) {
+            // A tenant can sign anything with its own secret, so it must not reach the node's
+            // account.
+            payment =
+                    committed
+                            .payments
+                            .find(named())
+                            .filter(one -> committed.books.standing(one).psp().isOwn())
+                            .map(Payment::id);
+        } else {
+            String intent =
+                    StripeObjects.id(
+                            object, type.startsWith("payment_intent.") ? "id" : "payment_intent");
+            Stream<StripeFeed.Id> feeds =
+                    sender.isPresent()
+                            ? Stream.of(feed())
+                            : committed
+                                    .stripe
+                                    .feedsByTime
+                                    .between(0, Long.MAX_VALUE, FEEDS_MAX)
+                                    .stream()
+                                    .map(StripeFeed::id)
+                                    .filter(id -> id.psp() == settings.psp());
+            feeds.flatMap(id -> committed.stripe.payment(id, intent).stream())
+                    .findFirst()
+                    .ifPresent(found -> payment = Optional.of(found.id()));
+        }
+        return new Finding.Found<>(FOUND);
+    }
+
+    private StripeFeed.Id feed() {
+        return sender.map(
+                        tenant ->
+                                new StripeFeed.Id(
+                                        tenant, account.map(StripeAccount::psp).orElse(Psp.NONE)))
+                .orElseGet(
+                        () ->
+                                new StripeFeed.Id(
+                                        payment.map(Payment.Id::tenant)
+                                                .orElse(settings.stripe().owner()),
+                                        settings.psp()));
+    }
+
+    /** The command, once the question is answered. */
+    Verb.Intent<Payments> intent() {
+        StripeFeed.Id feed = feed();
+        Payment.Id id = payment.orElse(new Payment.Id(feed.tenant(), ""));
+        if (isOfSession() || !settings.isUpgraded().getAsBoolean()) {
+            return Home.intent(id.tenant(), StripeCommand.NoteSession.ofWebhook(id, type, object));
+        }
+        List<BalanceEntry> entries =
+                object.objects("balance_transactions").stream()
+                        .flatMap(one -> StripeObjects.entry(one, object, id.tenant()).stream())
+                        .toList();
+        boolean movesMoney =
+                type.matches(
+                        "(refund|charge[.](dispute|refund)|payout|transfer|balance|topup)[.].*"
+                                + "|charge[.]refunded");
+        return Home.intent(
+                id.tenant(),
+                new ReportCommand.NoteReports(
+                        feed, id.paymentId(), reports(), entries, movesMoney));
+    }
+
+    private List<ProviderReport> reports() {
+        if (type.startsWith("refund.") || type.startsWith("charge.refund.")) {
+            return StripeObjects.refund(object).stream().toList();
+        }
+        if (type.startsWith("charge.dispute.")) {
+            return StripeObjects.dispute(object).stream().toList();
+        }
+        return switch (type) {
+            case "charge.refunded" ->
+                    object.object("refunds").objects("data").stream()
+                            .flatMap(one -> StripeObjects.refund(one).stream())
+                            .toList();
+            case "charge.failed" ->
+                    List.of(StripeObjects.failedCharge(object, StripeObjects.id(object, "id")));
+            case "payment_intent.payment_failed" ->
+                    List.of(
+                            StripeObjects.failedCharge(
+                                    object, StripeObjects.id(object, "latest_charge")));
+            default -> List.of();
+        };
+    }
+}
