@@ -159,7 +159,11 @@ final class ApiBreaks {
             kept(place + " value", old.path("enum"), now.path("enum"));
         }
         if (now.has("pattern")) {
-            check(now.get("pattern").equals(old.get("pattern")), place + " has another pattern");
+            // An alternative at the end matches more and nothing less.
+            String alternatives = now.get("pattern").asText() + "|";
+            check(
+                    alternatives.startsWith(old.path("pattern").asText() + "|"),
+                    place + " has another pattern");
         }
         UPPER_BOUNDS.forEach(bound -> notNarrower(place, bound, old, now, 1));
         LOWER_BOUNDS.forEach(bound -> notNarrower(place, bound, old, now, -1));

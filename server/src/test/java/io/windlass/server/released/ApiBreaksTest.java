@@ -31,6 +31,7 @@ class ApiBreaksTest {
                 "/components/responses/wallet-422/x-windlass-codes | [] | source-frozen is gone",
                 REQUEST + "properties/description | | description is gone",
                 REQUEST + "properties/description/maxLength | 1 | narrower maxLength",
+                REQUEST + "properties/amount/pattern | \"^1$\" | amount has another pattern",
                 REQUEST + "properties/amount/type | \"integer\" | amount type string is gone",
                 REQUEST + "properties/strategy/enum | [\"saga\"] | value tcc is gone",
                 REQUEST + "required | [\"description\"] | requires description",

@@ -38,9 +38,7 @@ record Webhook(Id id, Wish wish, long number, String secret) {
                             example = "https://shop.example/hooks",
                             max = 500,
                             pattern =
-                                    "^https?://([A-Za-z0-9._~!$&'()*+,;=%:-]*@)?"
-                                            + "[A-Za-z0-9._\\[\\]:-]+"
-                                            + "([/?][A-Za-z0-9._~:/?\\[\\]!$&'()*+,;=%@-]*)?$")
+                                    "^https?://" + Urls.HOST_AND_PATH + "|" + Urls.WITH_LOGIN)
                     String url,
             @Property(
                             value =

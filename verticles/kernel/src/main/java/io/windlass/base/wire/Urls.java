@@ -7,6 +7,14 @@ public final class Urls {
     /** The text that stands for a password, as in Go and Prometheus. */
     public static final String MASK = "xxxxx";
 
+    /** The regular expression for the part of a URL after its scheme and its login. */
+    public static final String HOST_AND_PATH =
+            "[A-Za-z0-9._\\[\\]:-]+([/?][A-Za-z0-9._~:/?\\[\\]!$&'()*+,;=%@-]*)?$";
+
+    /** The regular expression for an HTTP URL with {@code user:password@}. */
+    public static final String WITH_LOGIN =
+            "^https?://[A-Za-z0-9._~!$&'()*+,;=%:-]*@" + HOST_AND_PATH;
+
     private static final Pattern PASSWORD = Pattern.compile("(://[^/?#\\s:\"]*:)[^/?#\\s\"]*@");
 
     private Urls() {}
