@@ -263,8 +263,8 @@ class ProductionIT {
         int port = FreePort.next();
         String redis =
                 ("redis-server --port 0 --tls-port %d --bind %s --tls-auth-clients no"
-                        + " --tls-cert-file tls/%2$s.crt --tls-key-file tls/%2$s.key")
-                                .formatted(port, host(1));
+                                + " --tls-cert-file tls/%2$s.crt --tls-key-file tls/%2$s.key")
+                        .formatted(port, host(1));
         Process server =
                 new ProcessBuilder(redis.split(" ", -1))
                         .directory(directory.toFile())

@@ -139,10 +139,8 @@ class AccessIT {
                         .build();
         var response = client.http().sendAsync(request, HttpResponse.BodyHandlers.ofLines()).join();
         assertEquals(200, response.statusCode());
-        CompletableFuture<Long> lines =
-                CompletableFuture.supplyAsync(
-                        () -> response.body().count(), task -> new Thread(task).start());
-        return lines.exceptionally(cut -> 0L);
+        return CompletableFuture.supplyAsync(
+                () -> response.body().count(), task -> new Thread(task).start());
     }
 
     @Test
@@ -160,6 +158,8 @@ class AccessIT {
         OpenSocket left = new OpenSocket(unrenewed, "/v1/stream");
         CompletableFuture<?> leftEvents = follow(unrenewed);
 
+        Client idle = node.token(node.owner(), query + 599);
+        second.post("/v1/tokens/renew?previous=" + idle.key(), "").expect(404);
         assertEquals(ENDED, left.closed.join());
         leftEvents.join();
 
@@ -286,10 +286,17 @@ class AccessIT {
         node.owner()
                 .get("/v1/audit/actions?cursor=" + all.at("/next_cursor"))
                 .has("/actions/0/action", "PUT /v1/routes/none")
-                .has("/actions/2/action", "POST /v1/keys");
+                .has("/actions/2/status", "201");
+        String made = node.owner().get("/v1/audit/actions").body().replace("\\\"", "'");
+        assertTrue(made.contains("POST /v1/keys {'key_id':'" + KeyedNode.idOf(five)), made);
+        assertFalse(made.contains(five.key()));
         five.get("/v1/audit/actions?cursor=" + all.at("/next_cursor")).expect(400);
         five.get("/v1/keys").has("/keys/0/key_id", KeyedNode.idOf(five)).has("/keys/1/key_id", "");
         five.delete("/v1/keys/" + KeyedNode.idOf(node.key(0, "read"))).expect(404);
+        Client weak = node.key(5, "keys:write");
+        weak.delete("/v1/keys/" + KeyedNode.idOf(five)).expect(403);
+        weak.post("/v1/keys/" + KeyedNode.idOf(five) + "/expire", "{}").expect(403);
+        weak.delete("/v1/keys/" + KeyedNode.idOf(weak)).expect(200);
     }
 
     @Test

@@ -108,6 +108,19 @@ public final class Callers {
         return credentials.hasToken() ? ofToken(bearer).or(this::ifOpen) : ofKey(bearer);
     }
 
+    /** Says why {@link #find} has refused {@code credentials}. */
+    public String refusal(Credentials credentials) {
+        if (!credentials.hasToken()) {
+            return "missing, unknown or expired API key: send the header Authorization: Bearer KEY";
+        }
+        String token = credentials.token().or(credentials::bearer).orElse("");
+        return provider.filter(any -> PageToken.keyId(token).isEmpty())
+                .flatMap(one -> one.refusal(token))
+                .orElse(
+                        "the token expired, its key has ended, or this cluster does not trust"
+                                + " its signature: get another one");
+    }
+
     /** Authenticates a key; empty if it is invalid and the node needs one. */
     public Optional<Caller> ofKey(String text) {
         return KeySecret.read(text).flatMap(this::of).or(this::ifOpen);

@@ -91,6 +91,12 @@ public final class IdentityProvider {
         return user;
     }
 
+    /** Says why {@code token} is not valid; empty if it is no JWT. */
+    Optional<String> refusal(String token) {
+        return keys.map(known -> known.verifier.refusal(token))
+                .orElse(Optional.of("the node has not loaded jwt.keys: see its log"));
+    }
+
     private Optional<Principal> verify(Keys known, String token) {
         if (known.verified.size() > VERIFIED_MAX) {
             known.verified.clear();

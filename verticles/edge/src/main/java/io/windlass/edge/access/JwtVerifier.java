@@ -14,6 +14,7 @@ import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Principal;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -86,40 +87,77 @@ record JwtVerifier(JwtSettings settings, JWTAuth auth) {
         }
     }
 
-    /** The end user of a JWT whose signature, issuer and audience are right. */
+    /** The end user of a JWT whose signature and claims are right. */
     Optional<Principal> user(String token) {
-        String[] parts = token.split("\\.", -1);
+        return claims(token)
+                .filter(claims -> wrongClaim(claims).isEmpty())
+                .filter(any -> isSigned(token))
+                .map(
+                        claims ->
+                                new Principal(
+                                        Principal.Kind.TOKEN,
+                                        settings.tenant(),
+                                        "",
+                                        GRANTS,
+                                        Optional.of(claims.getValue(settings.claim()).toString()),
+                                        TimeUnit.SECONDS.toMillis(
+                                                claims.getNumber("exp").longValue())));
+    }
+
+    private boolean isSigned(String token) {
         try {
             // The library verifies on the calling thread, and returns a completed future.
-            if (parts.length != 3
-                    || parts[2].isEmpty()
-                    || !auth.authenticate(new TokenCredentials(token)).succeeded()) {
-                return Optional.empty();
-            }
-            JsonObject claims =
-                    new JsonObject(Buffer.buffer(Base64.getUrlDecoder().decode(parts[1])));
-            Object audience = claims.getValue("aud");
-            boolean isOurs =
-                    settings.audience().equals(audience)
-                            || (audience instanceof JsonArray several
-                                    && several.contains(settings.audience()));
-            Object name = claims.getValue(settings.claim());
-            if (!isOurs
-                    || !(claims.getValue("exp") instanceof Number end)
-                    || !(name instanceof String || name instanceof Number)
-                    || name.toString().isEmpty()) {
-                return Optional.empty();
-            }
-            return Optional.of(
-                    new Principal(
-                            Principal.Kind.TOKEN,
-                            settings.tenant(),
-                            "",
-                            GRANTS,
-                            Optional.of(name.toString()),
-                            TimeUnit.SECONDS.toMillis(end.longValue())));
+            return auth.authenticate(new TokenCredentials(token)).succeeded();
+        } catch (RuntimeException malformed) {
+            return false;
+        }
+    }
+
+    /** Says why {@link #user} has refused {@code token}; empty if it is no JWT. */
+    Optional<String> refusal(String token) {
+        return claims(token)
+                .map(
+                        claims ->
+                                wrongClaim(claims)
+                                        .orElse("no key of jwt.keys verifies the JWT's signature"));
+    }
+
+    /** The claims of a signed JWT, not verified. */
+    private static Optional<JsonObject> claims(String token) {
+        String[] parts = token.split("\\.", -1);
+        try {
+            return parts.length != 3 || parts[2].isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            new JsonObject(Buffer.buffer(Base64.getUrlDecoder().decode(parts[1]))));
         } catch (RuntimeException malformed) {
             return Optional.empty();
         }
+    }
+
+    private Optional<String> wrongClaim(JsonObject claims) {
+        long now = Instant.now().getEpochSecond();
+        Object audience = claims.getValue("aud");
+        Object name = claims.getValue(settings.claim());
+        if (!settings.issuer().equals(claims.getValue("iss"))) {
+            return Optional.of("the JWT's iss is not jwt.issuer");
+        }
+        if (!settings.audience().equals(audience)
+                && !(audience instanceof JsonArray several
+                        && several.contains(settings.audience()))) {
+            return Optional.of("the JWT's aud does not have jwt.audience");
+        }
+        if (!(claims.getValue("exp") instanceof Number end) || end.longValue() <= now) {
+            return Optional.of("the JWT's exp is missing or has passed");
+        }
+        for (String start : List.of("nbf", "iat")) {
+            if (claims.getValue(start) instanceof Number time
+                    && time.longValue() > now + LEEWAY_SECONDS) {
+                return Optional.of("the JWT's " + start + " is in the future");
+            }
+        }
+        return (name instanceof String text && !text.isEmpty()) || name instanceof Number
+                ? Optional.empty()
+                : Optional.of("the JWT's " + settings.claim() + " does not name a user");
     }
 }

@@ -4,6 +4,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -12,42 +13,45 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Renewals {
     /** Every stream looks for its renewal several times within this. */
-    private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final int COUNT_MAX = 100_000;
 
     private final Map<String, Renewal> byOldToken = new LinkedHashMap<>();
     private volatile boolean isEmpty = true;
 
-    private record Renewal(Caller next, long sinceNanos) {}
+    private record Renewal(Caller next, long sinceNanos, CompletableFuture<Boolean> isTaken) {}
 
     Renewals() {}
 
     /**
-     * Offers {@code next} to the streams of {@code previous}; false unless both have the same
-     * rights.
+     * Offers {@code next} to the streams of {@code previous}; empty unless both have the same
+     * rights. The future tells, on any thread, whether this node has such a stream.
      */
-    public synchronized boolean offer(Caller previous, Caller next) {
+    public synchronized Optional<CompletableFuture<Boolean>> offer(Caller previous, Caller next) {
         if (!previous.isAlike(next)) {
-            return false;
+            return Optional.empty();
         }
+        Renewal renewal = new Renewal(next, System.nanoTime(), new CompletableFuture<>());
         forgetOld();
         byOldToken.remove(previous.token());
-        byOldToken.put(previous.token(), new Renewal(next, System.nanoTime()));
+        byOldToken.put(previous.token(), renewal);
         isEmpty = false;
-        return true;
+        return Optional.of(
+                renewal.isTaken.completeOnTimeout(false, KEPT_NANOS, TimeUnit.NANOSECONDS));
     }
 
     /** Renews {@code caller} if its token has been replaced. */
     public void apply(Caller caller) {
         if (!isEmpty) {
-            find(caller.token()).ifPresent(caller::renew);
+            find(caller.token())
+                    .ifPresent(found -> found.isTaken.complete(caller.renew(found.next)));
         }
     }
 
-    private synchronized Optional<Caller> find(String token) {
+    private synchronized Optional<Renewal> find(String token) {
         forgetOld();
-        return Optional.ofNullable(byOldToken.get(token)).map(Renewal::next);
+        return Optional.ofNullable(byOldToken.get(token));
     }
 
     private void forgetOld() {

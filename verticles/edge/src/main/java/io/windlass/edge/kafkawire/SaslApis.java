@@ -45,7 +45,7 @@ final class SaslApis {
                 return;
             }
             answer.setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())
-                    .setErrorMessage("unknown key: use an API key of the node as the password");
+                    .setErrorMessage("unknown or expired key: use an API key as the password");
         }
         call.answer(answer);
     }

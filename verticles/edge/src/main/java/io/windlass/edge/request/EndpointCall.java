@@ -1,6 +1,9 @@
 package io.windlass.edge.request;
 
+import io.vertx.core.json.JsonObject;
 import io.windlass.edge.access.Caller;
+import io.windlass.edge.json.JsonWriter;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.endpoint.Request;
@@ -12,6 +15,7 @@ import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.Service;
 import io.windlass.kernel.rule.CommandId;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -29,6 +33,7 @@ public record EndpointCall<S>(
         RequestReader reader,
         Permission permission,
         Service service) {
+    private static final Set<String> AUDITED = Set.of("id", "name", "board", "tenant", "grants");
 
     /** Creates the call with a new {@link RequestReader}. */
     public static <S> EndpointCall<S> of(
@@ -86,11 +91,23 @@ public record EndpointCall<S>(
                 isAudited
                         ? reply ->
                                 caller.record(
-                                        action(request),
+                                        action(request) + created(reply.answer()),
                                         Problem.statusOf(reply.answer()),
                                         () -> shown.accept(reply))
                         : shown);
         return Optional.empty();
+    }
+
+    /** The members that identify the object which a POST has made, since its path does not. */
+    private String created(Answer answer) {
+        if (endpoint.method() != Endpoint.Method.POST
+                || !(answer instanceof Answer.Accepted accepted)
+                || accepted.success() != Answer.Success.CREATED) {
+            return "";
+        }
+        JsonObject members = JsonWriter.write(accepted.document()).toJsonObject();
+        members.fieldNames().removeIf(name -> !name.endsWith("_id") && !AUDITED.contains(name));
+        return " " + members.encode();
     }
 
     /** The method and the path of {@code request}, whichever port it came from. */

@@ -19,7 +19,9 @@ import java.security.interfaces.RSAPublicKey;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -93,6 +95,16 @@ class JwtVerifierTest {
                     Optional.empty(),
                     verifier.user(token(RS256, claims, "SHA256withRSA", rsa)),
                     claims.encode());
+            String changed =
+                    Stream.of("iss", "aud", "exp", "nbf", "sub")
+                            .filter(
+                                    name ->
+                                            !Objects.equals(
+                                                    claims.getValue(name), claims().getValue(name)))
+                            .findFirst()
+                            .orElseThrow();
+            String why = verifier.refusal(token(RS256, claims, "SHA256withRSA", rsa)).orElseThrow();
+            assertTrue(why.startsWith("the JWT's " + changed), why);
         }
     }
 

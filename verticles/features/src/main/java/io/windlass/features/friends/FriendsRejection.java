@@ -17,12 +17,17 @@ enum FriendsRejection implements Rejection {
     EXPIRY_NOT_AGREED(
             1220,
             422,
+            Retry.NEVER,
             "The friend shares until an earlier time: end the friendship and invite again");
 
     private final Terms terms;
 
     FriendsRejection(int number, int status, String title) {
-        this.terms = new Terms(number, status, Retry.LATER, title);
+        this(number, status, Retry.LATER, title);
+    }
+
+    FriendsRejection(int number, int status, Retry retry, String title) {
+        this.terms = new Terms(number, status, retry, title);
     }
 
     @Override

@@ -7,8 +7,6 @@ import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.query.Finding;
@@ -102,7 +100,9 @@ final class KeysEndpoints {
                         Success.DONE,
                         (expiry, request) ->
                                 Read.good(
-                                        change(
+                                        KeysPlans.end(
+                                                expiry.key().keyId(),
+                                                request.principal(),
                                                 new KeysCommand.ExpireKey(
                                                         expiry.key().keyId(),
                                                         visible(request),
@@ -117,7 +117,9 @@ final class KeysEndpoints {
                         Success.DONE,
                         (id, request) ->
                                 Read.good(
-                                        change(
+                                        KeysPlans.end(
+                                                id.keyId(),
+                                                request.principal(),
                                                 new KeysCommand.RemoveKey(
                                                         id.keyId(), visible(request)))));
     }
@@ -145,7 +147,9 @@ final class KeysEndpoints {
                                 Read.good(
                                         partitions ->
                                                 Plan.after(
-                                                        change(new KeysCommand.CreateKey(row))
+                                                        KeysPlans.change(
+                                                                        new KeysCommand.CreateKey(
+                                                                                row))
                                                                 .begin(partitions),
                                                         answer ->
                                                                 new Plan.Done<>(
@@ -160,20 +164,5 @@ final class KeysEndpoints {
                             secret.write(out);
                         })
                 : answer;
-    }
-
-    /** Submits a command, and answers once this node's own ports know its result. */
-    static Plan<Keys> change(KeysCommand command) {
-        Route route = Route.lowest(Principal.OWNER);
-        Verb.Inquiry<Keys> caughtUp =
-                new Verb.Inquiry<>(
-                        route, (committed, now) -> new Finding.Found<>(KeysEvent.NOTHING));
-        return partitions ->
-                new Plan.Execute<>(
-                        new Verb.Intent<>(route, command),
-                        answer ->
-                                answer instanceof Answer.Accepted
-                                        ? new Plan.Query<>(caughtUp, any -> new Plan.Done<>(answer))
-                                        : new Plan.Done<>(answer));
     }
 }

@@ -97,7 +97,7 @@ public final class KeysFeature implements Feature<Keys> {
 
     /** The plan that gives the cluster a secret for tokens, unless it has one. */
     public Plan<Keys> settingTokenSecret() {
-        return KeysEndpoints.change(new KeysCommand.SetTokenSecret(keys.get().hash()));
+        return KeysPlans.change(new KeysCommand.SetTokenSecret(keys.get().hash()));
     }
 
     /** The plan that adds an action of {@code caller} to the audit trail. */
@@ -112,6 +112,6 @@ public final class KeysFeature implements Feature<Keys> {
                         caller.keyId(),
                         action.substring(0, action.offsetByCodePoints(0, length)),
                         status);
-        return KeysEndpoints.change(command);
+        return KeysPlans.change(command);
     }
 }

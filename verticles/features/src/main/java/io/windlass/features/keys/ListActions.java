@@ -45,7 +45,7 @@ record ListActions(long visible, Paging paging) implements Question<Keys> {
             @Property(value = "The key that was used.", example = "5f1c0a9e3b7d2c46") String keyId,
             @Property(value = "The tenant of that key.", example = "0") long tenant,
             @Property(
-                            value = "The method and path, or the request to the Kafka port.",
+                            value = "The method, the path and the object made; or a Kafka request.",
                             example = "POST /v1/accounts/alice/freeze",
                             max = KeysCommand.RecordAction.CHARS_MAX)
                     String action,

@@ -1,5 +1,6 @@
 package io.windlass.features.keys;
 
+import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
@@ -63,6 +64,11 @@ record StoredKey(
     StoredKey with(long newExpiresAtNanos, long newCreatedAtNanos) {
         return new StoredKey(
                 keyId, tenant, name, grants, hash, newExpiresAtNanos, createdBy, newCreatedAtNanos);
+    }
+
+    boolean mayBeEndedBy(Principal caller) {
+        return caller.maySome(Grant.KEYS, Endpoint.Scope.OPERATE)
+                || published().principal().grants().stream().allMatch(caller::has);
     }
 
     /** The key for the ports. A grant that this version does not know allows nothing. */

@@ -37,8 +37,7 @@ record Webhook(Id id, Wish wish, long number, String secret) {
                                             + " user:password@.",
                             example = "https://shop.example/hooks",
                             max = 500,
-                            pattern =
-                                    "^https?://" + Urls.HOST_AND_PATH + "|" + Urls.WITH_LOGIN)
+                            pattern = "^https?://" + Urls.HOST_AND_PATH + "|" + Urls.WITH_LOGIN)
                     String url,
             @Property(
                             value =

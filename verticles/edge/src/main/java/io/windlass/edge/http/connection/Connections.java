@@ -117,6 +117,7 @@ public final class Connections {
         }
         HttpServerRequest request = state.request.get();
         if (isStreamWithoutRight(request)) {
+            EventStream.endOn(connection);
             close(connection);
         } else if (!request.isEnded()) {
             Duration rate = Duration.ofSeconds(request.bytesRead() / BYTES_PER_SECOND_MIN);

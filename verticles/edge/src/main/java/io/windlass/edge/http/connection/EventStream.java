@@ -1,13 +1,18 @@
 package io.windlass.edge.http.connection;
 
+import io.netty.util.Attribute;
+import io.netty.util.AttributeKey;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.kernel.answer.Document;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -17,6 +22,7 @@ import java.util.function.Function;
 public final class EventStream implements PushConnection {
     public static final String MEDIA_TYPE = "text/event-stream";
 
+    private static final AttributeKey<EventStream> OPEN = AttributeKey.valueOf("windlass-events");
     private static final String DATA = "data: ";
     private static final String END = "\n\n";
 
@@ -49,8 +55,11 @@ public final class EventStream implements PushConnection {
     public void begin(Runnable onDrain, Runnable whenClosed) {
         Vertx vertx = Vertx.currentContext().owner();
         long heartbeats = vertx.setPeriodic(HEARTBEAT_MILLIS, timer -> heartbeat());
+        Attribute<EventStream> open = HttpGate.channel(request.connection()).attr(OPEN);
+        open.set(this);
         onClose =
                 () -> {
+                    open.set(null);
                     vertx.cancelTimer(heartbeats);
                     whenClosed.run();
                 };
@@ -58,6 +67,12 @@ public final class EventStream implements PushConnection {
         response.drainHandler(drained -> onDrain.run());
         response.closeHandler(gone -> closed());
         request.connection().shutdownHandler(stopping -> sendAway());
+    }
+
+    /** Ends the stream on {@code connection} with its last chunk, if there is one. */
+    static void endOn(HttpConnection connection) {
+        Optional.ofNullable(HttpGate.channel(connection).attr(OPEN).get())
+                .ifPresent(EventStream::fail);
     }
 
     /** Writes an empty comment, which also gives the client a response before the first event. */

@@ -52,12 +52,7 @@ public final class HttpGate {
             return new Entry(stranger, Optional.of(STARTING));
         }
         callers.refused().add(RefusedCredentials.Port.HTTP, request.remoteAddress().hostAddress());
-        String why =
-                credentials.hasToken()
-                        ? "the token expired, its key has ended, or this cluster does not trust"
-                                + " its signature: get another one"
-                        : "missing, unknown or expired API key: send the header Authorization:"
-                                + " Bearer KEY";
+        String why = callers.refusal(credentials);
         return new Entry(
                 stranger,
                 Gate.checkRate(stranger)

@@ -1,5 +1,7 @@
 package io.windlass.edge.http.pages;
 
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.access.Callers;
@@ -8,10 +10,12 @@ import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.request.Problem;
+import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.Read;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Issues and renews tokens: {@code POST /v1/tokens?path=/v1/leaderboards/chess&seconds=600}, or
@@ -20,6 +24,18 @@ import java.util.Optional;
  * @param callers signs and verifies them
  */
 record TokenPage(Callers callers) {
+    private static final Problem OTHER_RIGHTS =
+            Problem.of(
+                    new Malformed(
+                            Malformed.FORBIDDEN,
+                            "previous",
+                            "previous must be a valid token with the rights of the one that"
+                                    + " sends the request"));
+    private static final Problem NO_STREAM =
+            Problem.of(
+                    ProblemKind.NOT_FOUND,
+                    "this node has no stream with the token previous: open the stream again");
+
     void issue(HttpServerRequest request, Caller caller) {
         Read<PageToken> read = TokenRequest.read(request, caller.principal());
         if (read instanceof Read.Bad<PageToken> bad) {
@@ -50,23 +66,23 @@ record TokenPage(Callers callers) {
      * caller's.
      */
     void renew(HttpServerRequest request, Caller caller) {
-        Optional<Caller> previous = callers.ofToken(request.getParam("previous", ""));
-        if (previous.isPresent() && callers.renewals().offer(previous.get(), caller)) {
-            NodePages.json(
-                    request.response(),
-                    out ->
-                            out.text(
-                                    "expires_at",
-                                    Instant.ofEpochMilli(caller.expiresAtMillis()).toString()));
+        Optional<CompletableFuture<Boolean>> offer =
+                callers.ofToken(request.getParam("previous", ""))
+                        .flatMap(previous -> callers.renewals().offer(previous, caller));
+        if (offer.isEmpty()) {
+            Responder.send(request.response(), OTHER_RIGHTS);
+            return;
+        }
+        Future.fromCompletionStage(offer.get(), Vertx.currentContext())
+                .onSuccess(isTaken -> answerRenewal(request, caller, isTaken));
+    }
+
+    private static void answerRenewal(HttpServerRequest request, Caller caller, boolean isTaken) {
+        if (isTaken) {
+            String end = Instant.ofEpochMilli(caller.expiresAtMillis()).toString();
+            NodePages.json(request.response(), out -> out.text("expires_at", end));
         } else {
-            Responder.send(
-                    request.response(),
-                    Problem.of(
-                            new Malformed(
-                                    Malformed.FORBIDDEN,
-                                    "previous",
-                                    "previous must be a valid token with the rights of the one"
-                                            + " that sends the request")));
+            Responder.send(request.response(), NO_STREAM);
         }
     }
 }

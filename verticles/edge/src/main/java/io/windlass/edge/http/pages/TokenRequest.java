@@ -102,6 +102,10 @@ final class TokenRequest {
         Set<Scope> scopes = EnumSet.noneOf(Scope.class);
         for (String word : words.split("[ +,]", -1)) {
             Scope scope = Grant.scope(word).orElseThrow();
+            if (isForUser && scope == Scope.SCORE) {
+                return invalid(
+                        "scope", "an end user cannot submit scores: limit the token by path");
+            }
             if (!has(key, scope)) {
                 return Read.bad(
                         Malformed.FORBIDDEN,

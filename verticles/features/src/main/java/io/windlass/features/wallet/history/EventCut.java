@@ -33,7 +33,7 @@ public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer>
 
     /** A cut that may lie inside events. */
     public static final FieldType<String> INSIDE =
-            new CutText("^" + PLACES + "$", PARTITIONS_MAX * 33);
+            new CutText(cutsOrPlaces("^%s$"), PARTITIONS_MAX * 33);
 
     /** Text such as {@code 1:5,2:44}. */
     public static final FieldType<String> TEXT = new CutText("^" + CUT + "$", PARTITIONS_MAX * 29);
@@ -42,11 +42,11 @@ public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer>
     public static final String NOW = "now";
 
     static final FieldType<String> TEXT_OR_NOW =
-            new CutText("^(" + NOW + "|" + PLACES + ")$", PARTITIONS_MAX * 33);
+            new CutText(cutsOrPlaces("^(" + NOW + "|%s)$"), PARTITIONS_MAX * 33);
 
     /** Text such as {@code 1:5,2:44-1:9,2:50}: two cuts. */
     public static final FieldType<String> BETWEEN =
-            new CutText("^" + PLACES + "-" + CUT + "$", 2 * PARTITIONS_MAX * 33);
+            new CutText(cutsOrPlaces("^%s-" + CUT + "$"), 2 * PARTITIONS_MAX * 33);
 
     /** A list of texts that {@link #read} takes, or null for the newest events. */
     static final FieldType<List<String>> POSITIONS = new Positions();
@@ -100,6 +100,11 @@ public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer>
     /** Parses text that {@link #TEXT} has validated. */
     public static EventCut of(String text) {
         return of(List.of(text.split(",", -1)));
+    }
+
+    /** The released pattern stays the first alternative, which shows that it still matches. */
+    private static String cutsOrPlaces(String pattern) {
+        return pattern.formatted(CUT) + "|" + pattern.formatted(PLACES);
     }
 
     /** Reads positions. */
