@@ -51,6 +51,7 @@ class FeatureContractTest {
                     "NightStarted",
                     "PaymentRetried",
                     "ReviewNoted",
+                    "ReviewDeferred",
                     "PayoutNoted",
                     "TransferRequested",
                     "TransferResumed",

@@ -120,7 +120,13 @@ public sealed interface PaymentQuestion extends Question<Payments> {
         @Override
         public Finding<Payments> ask(Payments committed, Moment now) {
             return new Finding.Found<>(
-                    Answer.done(committed.risks.rules.find(tenant).orElse(RiskRules.none(tenant))));
+                    Answer.done(
+                            committed
+                                    .risks
+                                    .rules
+                                    .find(tenant)
+                                    .orElse(RiskRules.none(tenant))
+                                    .masked()));
         }
     }
 }

@@ -37,9 +37,15 @@ public record RiskCalls(RiskReview review) {
                 this::note);
     }
 
-    private RiskCommand.NoteReview note(CallResult result) {
+    private RiskCommand note(CallResult result) {
+        if (result.isGone()) {
+            return note(RiskReview.Decision.REJECT, result.words());
+        }
         if (!result.isSuccess()) {
-            return note(RiskReview.Decision.NONE, result.words());
+            RiskCommand.NoteReview failure = note(RiskReview.Decision.NONE, result.words());
+            return result.retryAfterSeconds() > 0
+                    ? new RiskCommand.DeferReview(failure, result.retryAfterSeconds())
+                    : failure;
         }
         return switch (result.members().text("decision").orElse("")) {
             case "approve" -> note(RiskReview.Decision.APPROVE, "approved");

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.rules;
 
+import io.windlass.base.wire.Urls;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.Payments;
@@ -7,6 +8,7 @@ import io.windlass.features.payment.state.RiskReview;
 import io.windlass.features.payment.state.RiskRules;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
@@ -30,14 +32,17 @@ public sealed interface RiskCommand extends PaymentCommand {
                     return new Read.Bad<>(bad.why());
                 }
             }
-            return Read.good(new PutRiskRules(rules));
+            return rules.serviceUrl().filter(Urls::hasMask).isPresent()
+                    ? Read.bad(
+                            FieldType.INVALID_FIELD, "service_url", Urls.maskRefusal("service_url"))
+                    : Read.good(new PutRiskRules(rules));
         }
 
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Optional<RiskRules> before = state.risks.rules.find(rules.tenant());
             return before.equals(Optional.of(rules))
-                    ? PaymentCommand.done(rules)
+                    ? PaymentCommand.done(rules.masked())
                     : Outcome.logged(new RiskEvent.RiskRulesPut(this, before.isEmpty()));
         }
     }
@@ -57,6 +62,19 @@ public sealed interface RiskCommand extends PaymentCommand {
             return isAwaited
                     ? Outcome.logged(new RiskEvent.ReviewNoted(this))
                     : PaymentCommand.nothing();
+        }
+    }
+
+    /** Records an answer of the risk service that has {@code Retry-After}. Sent by the node. */
+    @Message(value = 0x072C, format = 3)
+    record DeferReview(NoteReview failure, long pauseSeconds) implements RiskCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            Outcome<Payments> plain = failure.decide(state, moment);
+            return plain instanceof Outcome.Logged<Payments>
+                    ? Outcome.preferring(
+                            new RiskEvent.ReviewDeferred(this), new RiskEvent.ReviewNoted(failure))
+                    : plain;
         }
     }
 }

@@ -9,6 +9,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
+import java.util.concurrent.TimeUnit;
 
 /** Events of the risk check. */
 public sealed interface RiskEvent extends PaymentEvent {
@@ -22,7 +23,9 @@ public sealed interface RiskEvent extends PaymentEvent {
 
         @Override
         public Answer answer(Payments state, Moment moment) {
-            return isFirst ? Answer.created(cause.rules()) : Answer.done(cause.rules());
+            return isFirst
+                    ? Answer.created(cause.rules().masked())
+                    : Answer.done(cause.rules().masked());
         }
     }
 
@@ -31,14 +34,22 @@ public sealed interface RiskEvent extends PaymentEvent {
     record ReviewNoted(RiskCommand.NoteReview cause) implements RiskEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
+            evolve(state, moment, 0);
+        }
+
+        private void evolve(Payments state, Moment moment, long pauseNanos) {
             Payment payment = state.payments.find(cause.id()).orElseThrow();
             RiskReview review = state.risks.reviews.find(cause.id()).orElseThrow();
-            Retry next = review.retry().again(moment.timeNanos(), RiskReview.PLAN);
+            Retry next =
+                    review.retry()
+                            .again(moment.timeNanos(), RiskReview.PLAN)
+                            .notBefore(moment.timeNanos() + pauseNanos);
+            boolean isOver = next.nextNanos() - next.firstNanos() > RiskReview.PLAN.totalNanos();
             if (cause.decision() == RiskReview.Decision.APPROVE) {
                 state.risks.endReview(cause.id());
                 state.payments.put(noted(payment, moment, Retry.NEVER));
                 state.askStripe(cause.id(), StripeSession.Step.CREATE, moment);
-            } else if (cause.decision() == RiskReview.Decision.REJECT || next.isOver()) {
+            } else if (cause.decision() == RiskReview.Decision.REJECT || isOver) {
                 state.fail(payment, cause.result(), moment);
             } else {
                 state.risks.reviews.put(new RiskReview(cause.id(), review.url(), next));
@@ -50,6 +61,16 @@ public sealed interface RiskEvent extends PaymentEvent {
             return payment.with(
                     payment.status(),
                     new Payment.Attempt(moment.timeNanos(), cause.result(), retryAtNanos));
+        }
+    }
+
+    /** The risk service is asked again after the pause that it has named. */
+    @Message(value = 0x07B2, format = 3)
+    record ReviewDeferred(RiskCommand.DeferReview cause) implements RiskEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            new ReviewNoted(cause.failure())
+                    .evolve(state, moment, TimeUnit.SECONDS.toNanos(cause.pauseSeconds()));
         }
     }
 }

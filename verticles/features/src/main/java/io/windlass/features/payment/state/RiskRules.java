@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.base.wire.Urls;
 import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.field.Read;
@@ -30,7 +31,7 @@ public record RiskRules(
                         value = "A risk service that must approve each payment.",
                         example = "https://risk.example/check",
                         max = PaymentSettings.URL_CHARS_MAX,
-                        pattern = PaymentSettings.URL_PATTERN)
+                        pattern = PaymentSettings.URL_PATTERN + "|" + Urls.WITH_LOGIN)
                 Optional<String> serviceUrl)
         implements RecordDocument {
     static final RecordTable<Integer, RiskRules> ROWS =
@@ -46,6 +47,12 @@ public record RiskRules(
                     && money.units("amount", amount) instanceof Read.Good<Long> limit
                     && units > limit.value();
         }
+    }
+
+    /** These rules as answers show them: without the password of the service. */
+    public RiskRules masked() {
+        return new RiskRules(
+                tenant, blockedBuyers, amountLimits, paymentsPerHour, serviceUrl.map(Urls::masked));
     }
 
     public static RiskRules none(int tenant) {

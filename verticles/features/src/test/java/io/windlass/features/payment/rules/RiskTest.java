@@ -80,6 +80,33 @@ class RiskTest {
     }
 
     @Test
+    void aServiceIsAskedAgainWhenItSaysSoAndNeverOnceItIsGone() {
+        shop.call(RULES, "service_url", SERVICE);
+        shop.open("p-1", "o-1");
+        shop.answer("review", new CallResult(429, JsonMembers.NONE, "", 120));
+        assertEquals(List.of(), shop.pass(Duration.ofSeconds(110)));
+        assertEquals(1, shop.pass(Duration.ofSeconds(10)).size());
+        shop.answer("review", CallResult.of(410, JsonMembers.NONE));
+        assertHas(shop.show("p-1"), "FAILED", "status 410");
+
+        shop.open("p-2", "o-1");
+        shop.answer("review", new CallResult(503, JsonMembers.NONE, "", 3_600));
+        assertHas(shop.show("p-2"), "FAILED", "status 503");
+    }
+
+    @Test
+    void onlyTheServiceSeesThePasswordOfItsUrl() {
+        String masked = "https://shop:xxxxx@risk.example/";
+        String url = "https://shop:secret@risk.example/";
+        assertHas(shop.call(RULES, "service_url", url), masked);
+        assertHas(shop.call(RULES, "service_url", url), masked);
+        assertHas(shop.call("GET /v1/risk/rules"), masked);
+        assertHas(shop.call(RULES, "service_url", masked), "send the real one");
+        shop.open("p-1", "o-1");
+        assertEquals(url, shop.answer("review", APPROVE).url());
+    }
+
+    @Test
     void stripeHearsOfAPaymentOnlyAfterItsApproval() {
         Shop atStripe = new Shop(Shop.STRIPE);
         atStripe.call(RULES, "service_url", SERVICE);
