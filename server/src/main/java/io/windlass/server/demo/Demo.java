@@ -10,6 +10,7 @@ import io.windlass.server.nodeapi.NodeApi;
 import io.windlass.server.process.CommandNames;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.ConnectException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +99,7 @@ public final class Demo {
         PaymentFormat format = format(file, options.hints());
         Vertx vertx = Vertx.vertx();
         try {
-            NodeApi node = new NodeApi(vertx, address, options.key);
+            NodeApi node = new NodeApi(vertx, address, options.key, options.authority);
             get(node, address, "/health/ready");
             boolean terminal = Boolean.getBoolean(TERMINAL);
             DemoRun run = new DemoRun(vertx, node, err, terminal);
@@ -140,6 +141,9 @@ public final class Demo {
         try {
             response = node.exchange("GET", path, NodeApi.JSON, Buffer.buffer());
         } catch (IOException e) {
+            if (!(e.getCause() instanceof ConnectException)) {
+                throw e;
+            }
             throw new IOException(
                     "nothing listens at "
                             + address

@@ -51,6 +51,12 @@ final class DemoOptions {
     String key = System.getenv().getOrDefault("WINDLASS_KEY", "");
 
     @Option(
+            names = "--cacert",
+            paramLabel = "FILE",
+            description = "the PEM file that verifies a target with https://")
+    Optional<Path> authority = Optional.empty();
+
+    @Option(
             names = "--sample",
             description = "posts a sample, to the target or else to a temporary node")
     boolean sample;

@@ -249,6 +249,8 @@ final class BankFile {
         Optional<BigDecimal> closing = stated(BankWords::isClosing);
         if (opening.isPresent() && closing.isPresent()) {
             RunningBalance.check(opening.get(), entries, closing.get());
+        } else if (opening.isPresent()) {
+            RunningBalance.refuseClosingRow(opening.get(), entries);
         }
         List<BankEntry> reversed = new ArrayList<>(entries);
         Collections.reverse(reversed);

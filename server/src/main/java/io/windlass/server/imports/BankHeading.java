@@ -56,7 +56,7 @@ record BankHeading(Row row, Map<Column, Integer> places) {
         BALANCE(
                 "runningbalance balance runningbal saldo saldonachbuchung solde guthaben "
                         + "kontostand saldonamutatie"),
-        STATUS("status state"),
+        STATUS("status state transactionstatus bookingstatus paymentstatus buchungsstatus"),
         /** PayPal's word on whether a row has changed the balance. */
         IMPACT("balanceimpact auswirkungaufguthaben"),
         CURRENCY("currency ccy currencycode währung waehrung devise moneda"),

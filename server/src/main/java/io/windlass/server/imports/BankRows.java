@@ -5,6 +5,7 @@ import io.windlass.server.imports.BankHeading.Column;
 import io.windlass.server.imports.rows.UnclearFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
 final class BankRows {
     private static final Pattern TOTAL =
             Pattern.compile("(?is).*(total|\\bsum|balance|saldo|kontostand).*");
+
+    /** Columns for any remark, in which some banks give the status. */
+    private static final Set<String> REMARKS = Set.of("info", "result");
 
     private final BankHeading heading;
     private final BankOptions options;
@@ -23,6 +27,11 @@ final class BankRows {
     BankRows(BankHeading heading, BankOptions options) {
         this.heading = heading;
         this.options = options;
+    }
+
+    /** Whether a text has a word that the row of a balance would have. */
+    static boolean mentionsTotal(String text) {
+        return TOTAL.matcher(text).matches();
     }
 
     List<Row> bookings() {
@@ -54,7 +63,7 @@ final class BankRows {
                         + heading.cell(row, Column.DEBIT)
                         + heading.cell(row, Column.CREDIT);
         String date = heading.cell(row, Column.DATE);
-        boolean isTotal = TOTAL.matcher(String.join(" ", row.cells())).matches();
+        boolean isTotal = mentionsTotal(String.join(" ", row.cells()));
         boolean isNote =
                 amounts.isEmpty()
                         ? isTotal || !DateOrder.isDate(date)
@@ -73,7 +82,7 @@ final class BankRows {
                     "line "
                             + row.number()
                             + " is not booked: "
-                            + (isNote ? "a total" : heading.cell(row, Column.STATUS)));
+                            + (isNote ? "a total" : status(row)));
         }
     }
 
@@ -100,7 +109,7 @@ final class BankRows {
 
     private boolean isBooked(Row row) throws UnclearFileException {
         String impact = heading.cell(row, Column.IMPACT);
-        String status = heading.cell(row, Column.STATUS);
+        String status = status(row);
         if (impact.equalsIgnoreCase("memo")) {
             return false;
         }
@@ -111,6 +120,31 @@ final class BankRows {
         return isAddress
                 || (BankWords.isSide(impact) && heading.has(Column.BALANCE))
                 || BankWords.isBooked(row.number(), status, options);
+    }
+
+    /** The status of a row. A table without that column may have it in one that is not read. */
+    private String status(Row row) throws UnclearFileException {
+        if (heading.cell(row, Column.IMPACT).equalsIgnoreCase("memo")) {
+            return "a memo";
+        }
+        if (heading.has(Column.STATUS) || options.columns.containsKey(Column.STATUS)) {
+            return heading.cell(row, Column.STATUS);
+        }
+        for (int place = 0; place < row.cells().size(); place++) {
+            if (!heading.places().containsValue(place) && BankWords.isUnbooked(row.cell(place))) {
+                if (REMARKS.contains(BankHeading.letters(heading.row().cell(place)))) {
+                    return row.cell(place);
+                }
+                throw new UnclearFileException(
+                        row.number(),
+                        "\""
+                                + row.cell(place)
+                                + "\" looks like a status; use --column status="
+                                + (place + 1)
+                                + ", or --column status= if it is none");
+            }
+        }
+        return "";
     }
 
     private void refuseSummary(Row row) throws UnclearFileException {

@@ -28,7 +28,14 @@ final class BankWords {
                             + "|succeeded|paid|available|executed|done|ok|processed|approved"
                             + "|reconciled|(partially )?refunded|gebucht|umsatz gebucht"
                             + "|abgeschlossen|ausgeführt|effectué|terminé|completado|voltooid");
-    private static final String WHEN = "( (as of|as at|on|am|vom|per|au))?[ :]*[-0-9./ ]*";
+    private static final String MONTH =
+            "jan(uary?)?|feb(ruary?)?|mar(ch)?|märz|apr(il)?|ma[iy]|ju[nl][eiy]?|aug(ust)?"
+                    + "|sep(t|tember)?|o[ck]t(ober)?|nov(ember)?|de[cz](ember)?";
+    private static final String WHEN =
+            "( (as of|as at|at|on|am|vom|per|au))?[-0-9./:"
+                    + " ]*+((st|nd|rd|th)? ?("
+                    + MONTH
+                    + ")[-0-9./, ]*+(st|nd|rd|th)?[0-9, ]*+)?";
     private static final Pattern OPENING =
             words(
                     "((opening|beginning|starting|previous|initial) balance|balance"
@@ -81,6 +88,11 @@ final class BankWords {
         return isOpening(cell) || isClosing(cell) || BALANCE.matcher(cell).matches();
     }
 
+    /** Whether a cell is a status of a row that the bank has not booked. */
+    static boolean isUnbooked(String cell) {
+        return UNBOOKED.matcher(cell).matches();
+    }
+
     /** Whether the bank has booked a row with this status; an unknown one is refused. */
     static boolean isBooked(long line, String status, BankOptions options)
             throws UnclearFileException {
@@ -91,7 +103,7 @@ final class BankWords {
                 || BOOKED.matcher(status).matches()) {
             return true;
         }
-        if (UNBOOKED.matcher(status).matches()) {
+        if (isUnbooked(status)) {
             return false;
         }
         throw new UnclearFileException(

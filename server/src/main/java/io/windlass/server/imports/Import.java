@@ -52,6 +52,12 @@ public final class Import implements Callable<Integer> {
     private String key = System.getenv().getOrDefault("WINDLASS_KEY", "");
 
     @Option(
+            names = "--cacert",
+            paramLabel = "FILE",
+            description = "the PEM file that verifies a target with https://")
+    private Optional<Path> authority = Optional.empty();
+
+    @Option(
             names = "--encoding",
             paramLabel = "NAME",
             description = "of the file's text, if it is not UTF-8, UTF-16 or Windows-1252")
@@ -98,7 +104,7 @@ public final class Import implements Callable<Integer> {
             return 0;
         }
         URI address = URI.create(target.contains("://") ? target : "http://" + target);
-        NodeApi node = new NodeApi(Vertx.vertx(), address, key);
+        NodeApi node = new NodeApi(Vertx.vertx(), address, key, authority);
         boolean isWhole =
                 book.isPresent()
                         ? new BookImport(node).run(book.get().transfers(), System.out, System.err)

@@ -26,6 +26,25 @@ final class RunningBalance {
         }
     }
 
+    /** Refuses a last entry that reads like a balance and has the value of the closing one. */
+    static void refuseClosingRow(BigDecimal opening, List<BankEntry> entries)
+            throws UnclearFileException {
+        if (entries.isEmpty()) {
+            return;
+        }
+        BankEntry last = entries.get(entries.size() - 1);
+        BigDecimal before =
+                entries.stream()
+                        .limit(entries.size() - 1L)
+                        .map(BankEntry::change)
+                        .reduce(opening, BigDecimal::add);
+        if (before.compareTo(last.change()) == 0 && BankRows.mentionsTotal(last.description())) {
+            throw new UnclearFileException(
+                    last.line(),
+                    "the amount is the closing balance; remove the line if it is no booking");
+        }
+    }
+
     /**
      * The first entry whose balance does not follow from those before it; empty if all fit.
      *

@@ -5,15 +5,21 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import javax.net.ssl.SSLException;
 
 /** Sends requests to one node. Any thread; only {@link #request} may be called on an event loop. */
 public final class NodeApi {
@@ -47,9 +53,24 @@ public final class NodeApi {
         }
     }
 
-    /** Creates the client; {@code key} is empty if the node needs no API key. */
-    public NodeApi(Vertx vertx, URI node, String key) {
-        this.client = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(CONNECTIONS));
+    /**
+     * Creates the client.
+     *
+     * @param key empty if the node needs no API key
+     * @param authority the PEM file that verifies the node, in place of the JVM's authorities
+     */
+    public NodeApi(Vertx vertx, URI node, String key, Optional<Path> authority) throws IOException {
+        HttpClientOptions options = new HttpClientOptions();
+        if (authority.isPresent()) {
+            if (!Files.isRegularFile(authority.get())) {
+                throw new IOException("there is no file " + authority.get());
+            }
+            options.setTrustOptions(
+                    new PemTrustOptions()
+                            .addCertValue(Buffer.buffer(Files.readAllBytes(authority.get()))));
+        }
+        this.client =
+                vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));
         this.node = node;
         this.key = key;
     }
@@ -84,8 +105,24 @@ public final class NodeApi {
                     .toCompletableFuture()
                     .join();
         } catch (CompletionException e) {
-            throw new IOException("nothing answers at " + node.getAuthority(), e.getCause());
+            throw new IOException(failure(e.getCause()), e.getCause());
         }
+    }
+
+    private String failure(Throwable cause) {
+        String place = node.getAuthority();
+        if (cause instanceof SSLException) {
+            return "TLS with "
+                    + place
+                    + " failed: "
+                    + cause.getMessage()
+                    + "; name the node's authority with --cacert";
+        }
+        boolean mayNeedTls =
+                !(cause instanceof ConnectException) && node.getScheme().equals("http");
+        return "nothing answers at "
+                + place
+                + (mayNeedTls ? "; a node with TLS needs --target https://" + place : "");
     }
 
     /** Reads a document; empty if there is none. */

@@ -139,6 +139,29 @@ class BankFormatsTest {
     }
 
     @Test
+    void aStatusInAnotherColumnIsHeededOrRefused() throws IOException {
+        String rows = "\n2026-01-02,€5,Posted\n2026-01-03,€-2,Declined";
+
+        assertEquals("5", change("date,amount,Transaction status" + rows));
+        assertEquals("5", change("date,amount,Info" + rows));
+        refused("date,amount,Outcome" + rows, "--column status=3");
+        assertEquals("5", change("date,amount,Outcome" + rows, "--column=status=3"));
+        assertEquals("3", change("date,amount,Outcome" + rows, "--column=status="));
+    }
+
+    @Test
+    void aClosingBalanceIsNoIncomeHoweverItIsWorded() throws IOException {
+        String file =
+                "date,description,amount\n2026-01-01,Balance brought forward,€50\n"
+                        + "2026-01-03,Tea,€-3\n2026-01-31,%s,€47";
+
+        assertEquals("-3", change(file.formatted("Balance as of 31 Jan")));
+        assertEquals("-3", change(file.formatted("Balance at January 31st 2026")));
+        refused(file.formatted("Your new balance"), "closing balance");
+        assertEquals("44", change(file.formatted("Salary")));
+    }
+
+    @Test
     void columnsCanBeNamedByNumber() throws IOException {
         assertEquals("-2", change("2026-01-02,x,€-2", "--column=date=1", "--column=amount=3"));
     }

@@ -158,7 +158,7 @@ class AccessIT {
         OpenSocket left = new OpenSocket(unrenewed, "/v1/stream");
         CompletableFuture<?> leftEvents = follow(unrenewed);
 
-        Client idle = node.token(node.owner(), query + 599);
+        Client idle = node.token(node.owner(), query + 300);
         second.post("/v1/tokens/renew?previous=" + idle.key(), "").expect(404);
         assertEquals(ENDED, left.closed.join());
         leftEvents.join();
@@ -180,6 +180,9 @@ class AccessIT {
 
         shop.post("/v1/transfers", inside).expect(200);
         shop.post("/v1/transfers", from).expect(403);
+        String dated = from.replaceFirst("[{]", "{\"value_date\":\"2026-01-02\",");
+        node.key(0, "write").post("/v1/transfers", dated).expect(403);
+        node.key(0, "operate").post("/v1/transfers", dated).expect(403);
         shop.post("/v1/transfers", to).expect(403);
         shop.post("/v1/transfers/batch", "{\"transfers\":[%s,%s]}".formatted(from, inside))
                 .has("/results/0/http_status", "403")
@@ -192,6 +195,15 @@ class AccessIT {
         shop.post("/v1/transfers/group", group.formatted(leg(inside), leg(from))).expect(403);
         shop.post("/v1/transfers/group", group.formatted(leg(inside), leg(inside))).expect(200);
         node.owner().post("/v1/transfers", to).expect(200);
+        String foreign = leg(Bodies.transfer("ann", "bank", "0.07", "p-4"));
+        String mixed = group.replace("\"g\"", "\"mixed\"").formatted(leg(inside), foreign);
+        node.owner().post("/v1/transfers/group", mixed).expect(200);
+        shop.get("/v1/transfers/mixed?from_account=shop-a")
+                .has("/legs/0/leg", "0")
+                .has("/legs/1/leg", "");
+        String events = shop.get("/v1/events?account_id=shop-a").expect(200).body();
+        assertTrue(events.contains("mixed") && !events.matches(".*(\"0.07\"|balance).*"), events);
+        shop.get("/v1/events?account_id=shop-a&types=GroupMoved").expect(403);
         shop.post(
                         "/v1/transfers/p-3/reverse",
                         "{\"from_account\":\"shop-a\",\"transaction_id\":\"r\"}")
@@ -200,7 +212,7 @@ class AccessIT {
                 .has("/accounts/1/account_id", "shop-b")
                 .has("/accounts/2", "");
         shop.get("/v1/accounts").expect(403);
-        node.owner().get("/v1/accounts/ann?consistency=strong").has("/posted", "1.00");
+        node.owner().get("/v1/accounts/ann?consistency=strong").has("/posted", "0.93");
     }
 
     private static String leg(String transfer) {

@@ -23,6 +23,9 @@ import java.util.StringJoiner;
  */
 record DescribedRoute(
         String method, String target, String body, String grant, int number, ObjectNode members) {
+    /** A poll would wait for the first, and the second needs a further grant. */
+    private static final List<String> LEFT_OUT = List.of("wait_ms", "value_date");
+
     /** Every operation of {@code document}. */
     static List<DescribedRoute> of(JsonNode document) {
         List<DescribedRoute> routes = new ArrayList<>();
@@ -52,12 +55,11 @@ record DescribedRoute(
                 }
             }
         }
-        // Without a wait, a poll that finds nothing answers at once.
         String body =
                 example.isObject()
-                        ? ((ObjectNode) example.deepCopy()).without("wait_ms").toString()
+                        ? ((ObjectNode) example.deepCopy()).without(LEFT_OUT).toString()
                         : "";
-        members.remove("wait_ms");
+        members.remove(LEFT_OUT);
         return new DescribedRoute(
                 method.toUpperCase(Locale.ROOT),
                 filled + query,

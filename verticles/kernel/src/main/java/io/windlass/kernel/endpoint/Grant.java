@@ -22,10 +22,13 @@ public record Grant(String system, Scope action, String prefix) {
     /** The system of keys and the audit trail. */
     public static final String KEYS = "keys";
 
+    /** The system of accounts and transfers. */
+    public static final String WALLET = "wallet";
+
     /** The systems that grants can name. */
     public static final List<String> SYSTEMS =
             List.of(
-                    "wallet",
+                    WALLET,
                     "payments",
                     "hotel",
                     "leaderboards",

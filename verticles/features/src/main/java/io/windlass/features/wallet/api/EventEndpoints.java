@@ -9,7 +9,10 @@ import io.windlass.features.wallet.history.HistoryFields;
 import io.windlass.features.wallet.history.JournalEntry;
 import io.windlass.features.wallet.history.PastCut;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Grant;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
@@ -69,7 +72,19 @@ final class EventEndpoints {
     }
 
     private static Read<EventPage> events(Request request) {
-
+        // A logged event has the balances of all accounts that it has touched.
+        Principal caller = request.principal();
+        boolean readsAll =
+                caller.user().isEmpty() && caller.may(Grant.WALLET, Endpoint.Scope.READ, "");
+        EventSelection wanted =
+                request.find(HistoryFields.TYPES)
+                        .orElse(readsAll ? EventSelection.LOGGED : EventSelection.BUSINESS);
+        if (!readsAll && !wanted.logged().isEmpty()) {
+            return Read.bad(
+                    Malformed.FORBIDDEN,
+                    "types",
+                    "logged events need wallet:read for all accounts: ask for transfer.*");
+        }
         Optional<String> text = request.find(HistoryFields.FROM_CUT);
         Optional<EventCut> from =
                 text.isEmpty()
@@ -80,9 +95,7 @@ final class EventEndpoints {
                         request.tenant(),
                         EventCursor.of(request, new EventCursor(from, Optional.empty())),
                         HistoryFields.limit(request),
-                        request.find(HistoryFields.TYPES)
-                                .orElse(EventSelection.LOGGED)
-                                .form(request.find(HistoryFields.ACCOUNT))));
+                        wanted.form(request.find(HistoryFields.ACCOUNT))));
     }
 
     private static Read<EventPage> journal(Request request) {

@@ -26,8 +26,10 @@ import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.features.wallet.tcc.TccGroups;
 import io.windlass.features.wallet.tcc.TccPhases;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Access;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
@@ -188,6 +190,12 @@ final class TransferEndpoints {
     }
 
     private static Read<Verb.Intent<Wallets>> read(Request request, Optional<LocalDate> valueDate) {
+        if (valueDate.isPresent() && !mayMove(request)) {
+            return Read.bad(
+                    Malformed.FORBIDDEN,
+                    "",
+                    "a transfer with a value_date needs wallet:write as well as wallet:operate");
+        }
         Note written = Note.of(request);
         if (valueDate.isPresent() && !written.hasDetails()) {
             return Read.good(AwaitFormat.intent(request));
@@ -199,6 +207,12 @@ final class TransferEndpoints {
         String from = request.get(WalletFields.FROM);
         return transfer(request, WalletFields.TRANSACTION_ID, from, request.get(WalletFields.TO))
                 .then(plain -> Read.good(intent(request, plain.with(note))));
+    }
+
+    private static boolean mayMove(Request request) {
+        List<String> accounts =
+                List.of(request.get(WalletFields.FROM), request.get(WalletFields.TO));
+        return request.principal().may(Grant.WALLET, Endpoint.Scope.WRITE, accounts);
     }
 
     /** The transfer that a request with the usual fields asks for. */
@@ -252,7 +266,8 @@ final class TransferEndpoints {
                                 found ->
                                         Answer.done(
                                                 found.document(
-                                                        request.get(WalletFields.FROM_QUERY))))));
+                                                        request.get(WalletFields.FROM_QUERY),
+                                                        request.principal())))));
     }
 
     private static Read<Verb.Asking<Wallets>> phases(Request request) {

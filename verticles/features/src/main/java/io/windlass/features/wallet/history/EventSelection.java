@@ -25,6 +25,10 @@ public record EventSelection(Set<Integer> logged, Set<String> business) {
                     EventTypes.ALL.stream().map(MessageType::number).collect(Collectors.toSet()),
                     Set.of());
 
+    /** All business events; each tells of two accounts at most, and of no balance. */
+    public static final EventSelection BUSINESS =
+            new EventSelection(Set.of(), Set.copyOf(EventNames.ALL));
+
     /** The form of {@code /v1/events}, for the events of all accounts or of one. */
     public EventPage.Form form(Optional<String> accountId) {
         Set<Integer> read = sources();

@@ -26,6 +26,9 @@ import io.windlass.features.wallet.saga.TransferEnded;
 import io.windlass.features.wallet.tcc.FailedLeg;
 import io.windlass.features.wallet.tcc.GroupEvent;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Grant;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
@@ -93,6 +96,11 @@ public record Transaction(
                             .sum();
         }
 
+        private boolean isShownTo(Principal reader) {
+            return reader.may(Grant.WALLET, Endpoint.Scope.READ, transfer.from().text())
+                    || reader.may(Grant.WALLET, Endpoint.Scope.READ, transfer.to().text());
+        }
+
         private Document document() {
             return out -> {
                 out.number("leg", leg);
@@ -140,9 +148,9 @@ public record Transaction(
 
     /**
      * Renders it as a transfer. The sums of a group are those that {@code payer} pays in one
-     * currency.
+     * currency. It has the legs with an account that {@code reader} may read.
      */
-    public Document document(String payer) {
+    public Document document(String payer, Principal reader) {
         List<Part> own =
                 legs.stream().filter(part -> part.transfer.from().text().equals(payer)).toList();
         Part first = own.isEmpty() ? head : own.get(0);
@@ -156,7 +164,8 @@ public record Transaction(
                 first.transfer
                         .with(paid.stream().mapToLong(part -> part.transfer.amount()).sum())
                         .with(head.transfer.note());
-        List<Document> rows = legs.stream().map(Part::document).toList();
+        List<Document> rows =
+                legs.stream().filter(part -> part.isShownTo(reader)).map(Part::document).toList();
         return WalletDocuments.transfer(
                 shown,
                 status.name(),

@@ -101,7 +101,7 @@ class RiskTest {
         assertHas(shop.call(RULES, "service_url", url), masked);
         assertHas(shop.call(RULES, "service_url", url), masked);
         assertHas(shop.call("GET /v1/risk/rules"), masked);
-        assertHas(shop.call(RULES, "service_url", masked), "send the real one");
+        assertHas(shop.call(RULES, "service_url", masked), "invalid-field service_url");
         shop.open("p-1", "o-1");
         assertEquals(url, shop.answer("review", APPROVE).url());
     }
