@@ -60,7 +60,7 @@ class HotelContractTest {
         Set<String> missing =
                 FeatureContract.answersNotMet(
                         feature,
-                        5,
+                        20,
                         2_000,
                         name -> name.endsWith("_status") || name.contains("/stuck"));
         for (long seed = 1; seed <= 40 && !missing.isEmpty(); seed++) {

@@ -90,16 +90,17 @@ final class PaymentInvariants {
     void checkRelease(Payout.Id id, List<String> disputes) {
         Seller seller = state.seller(state.payouts.find(id).orElseThrow());
         assertTrue(
-                disputes.stream()
-                        .allMatch(
-                                one ->
-                                        state.disputes.contains(new Dispute.Id(0, one))
-                                                || !isBooked(stripe.intent(one))),
+                disputes.stream().allMatch(one -> state.disputes.contains(new Dispute.Id(0, one))),
                 "a payout has missed a dispute");
         boolean isClaimed =
                 state.books.balance(seller.id(), Psp.STRIPE_TEST).claimedSequence()
                         > state.payouts.find(id).orElseThrow().sequence();
         assertTrue(!isClaimed || seller.payable() >= 0, "a seller gets money that is gone");
+    }
+
+    /** The disputes that Stripe has of the payments that our books show as paid. */
+    List<String> disputesOfPaid() {
+        return stripe.disputes().stream().filter(id -> isBooked(stripe.intent(id))).toList();
     }
 
     private boolean isBooked(String intent) {

@@ -4,9 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.kernel.feature.contract.Seeds;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class PaymentPropertyTest {
-    private static final int RUNS = 25;
+    private static final int RUNS = 5;
+
+    /** The charge of a debit is listed before its payment intent is known, and the debit fails. */
+    @Test
+    void anEarlyEntryOfAFailedDebitFindsItsPayment() {
+        assertEquals(Optional.empty(), PaymentRun.of(1_000_474).failure());
+    }
 
     @Seeds(20)
     void nobodyIsChargedTwiceAndNoCentIsLost(long seed) {

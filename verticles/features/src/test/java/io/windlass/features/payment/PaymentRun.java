@@ -158,7 +158,7 @@ public final class PaymentRun {
         int before = node.log().size();
         submit(new SellerCommand.RequestPayout(id, seller, amount, psp(), false));
         if (node.log().size() > before + 1) {
-            disputesBefore.put(id, stripe.disputes());
+            disputesBefore.put(id, invariants.disputesOfPaid());
         }
     }
 
@@ -299,7 +299,16 @@ public final class PaymentRun {
         outage();
         int quiet = 0;
         for (int round = 0; quiet < 3; round++) {
-            assertTrue(round < ROUNDS_MAX, "the node does not come to rest");
+            assertTrue(
+                    round < ROUNDS_MAX,
+                    () ->
+                            "the node does not come to rest: "
+                                    + node
+                                            .log()
+                                            .subList(node.log().size() - 8, node.log().size())
+                                            .stream()
+                                            .filter(event -> !isIdle(event))
+                                            .toList());
             int before = node.log().size();
             pass(isStripe ? 7 * HOUR : 200 * HOUR)
                     .forEach(effect -> submit(effect.then().apply(execute(effect))));
@@ -307,7 +316,7 @@ public final class PaymentRun {
             incoming.clear();
             node.carry();
             node.commit();
-            if (quiet == 1) {
+            if (quiet == 1 || round % 10 == 9) {
                 repeatStuck();
             }
             List<Event<?>> events = node.log().subList(before, node.log().size());

@@ -32,7 +32,7 @@ public sealed interface StripeEvent extends PaymentEvent {
             Payment payment = state.payments.find(cause.id()).orElseThrow();
             StripeSession session =
                     state.sessions.find(cause.id()).orElseThrow().with(cause.news());
-            state.stripe.index(session);
+            state.stripe.index(session, moment);
             if (cause.news().isPaid()) {
                 state.sessions.put(session.with(Step.WATCH, session.retry().done()));
                 new Income(state, payment, moment).take("paid");

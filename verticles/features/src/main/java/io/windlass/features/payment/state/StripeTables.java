@@ -88,19 +88,20 @@ public final class StripeTables {
     }
 
     /** Records the payment intent of a session, if it has one. Called by events only. */
-    public void index(StripeSession session) {
+    public void index(StripeSession session, Moment moment) {
         if (state.books.isOpen(session.id().tenant()) && lacksIntent(session)) {
             intents.put(
                     new Intent(
                             new BalanceEntry.Id(feed(session.id()), session.intent()),
                             session.id().paymentId()));
+            charged(state.payments.find(session.id()).orElseThrow(), moment);
         }
     }
 
     /** Records the payment intent of a payment from format 2, and has its entries read. */
     void adopt(Payment payment, Psp psp, Moment moment) {
         StripeFeed.Id id = new StripeFeed.Id(payment.id().tenant(), psp);
-        index(state.sessions.find(payment.id()).orElseThrow());
+        index(state.sessions.find(payment.id()).orElseThrow(), moment);
         begin(id, payment.createdAtNanos());
         feeds.put(feeds.find(id).orElseThrow().rewound(payment.createdAtNanos()).woken(0, moment));
     }
@@ -111,7 +112,7 @@ public final class StripeTables {
         }
     }
 
-    /** Has the entries of a new charge read, again if they came before it was booked. */
+    /** Has the entries of a new charge read, again if they came before it was known or booked. */
     void charged(Payment payment, Moment moment) {
         if (state.sessions.contains(payment.id())) {
             feeds.find(feed(payment.id()))
