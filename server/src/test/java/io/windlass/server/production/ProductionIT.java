@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.vertx.core.Vertx;
 import io.windlass.base.client.Await;
 import io.windlass.base.client.FreePort;
 import io.windlass.kernel.format.FormatFeature;
@@ -16,8 +17,10 @@ import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
+import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
 import java.io.Writer;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
@@ -119,6 +123,29 @@ class ProductionIT {
         assertEquals(Set.of("1", "2", "3", "4"), partitions);
         http.get("/v1/accounts/mint?consistency=strong").has("/posted", "-30.00");
         http.get("/v1/audit/trial-balance").expect(200).has("/balanced", "true");
+    }
+
+    @Test
+    void theCommandsTrustANodeByItsAuthorityAndSayWhenTheyDoNot() throws IOException {
+        Vertx vertx = Vertx.vertx();
+        try {
+            URI node = cluster.client(1, ONE).base();
+            NodeApi trusting =
+                    new NodeApi(
+                            vertx,
+                            node,
+                            cluster.key(ONE),
+                            Optional.of(directory.resolve("tls/authority.crt")));
+            NodeApi doubting = new NodeApi(vertx, node, cluster.key(ONE), Optional.empty());
+
+            assertTrue(trusting.get("/v1/currencies").isPresent());
+            String why =
+                    assertThrows(IOException.class, () -> doubting.get("/v1/currencies"))
+                            .getMessage();
+            assertTrue(why.contains("--cacert"), why);
+        } finally {
+            vertx.close().await();
+        }
     }
 
     @Test

@@ -168,6 +168,7 @@ class AccessIT {
         renewed.ask(
                 "{\"op\":\"query\",\"id\":\"1\",\"endpoint\":\"GET /v1/accounts/ann\"}",
                 "\"status\":200");
+        renewed.ask("{\"op\":\"subscribe\",\"id\":\"2\",\"acount_id\":\"ann\"}", "unknown-field");
         assertFalse(renewedEvents.isDone());
     }
 

@@ -33,6 +33,10 @@ class PaymentIT {
                         .formatted(payment, order);
         String first = client.post("/v1/payments", body).expect(201).at("/checkout_url");
         assertEquals(first, client.post("/v1/payments", body).expect(200).at("/checkout_url"));
+        String keyed = body.replaceFirst("\"payment_id\":\"[^\"]*\",", "");
+        client.post("/v1/payments", keyed, "Idempotency-Key", payment)
+                .expect(200)
+                .has("/checkout_url", first);
         return URI.create(first).getPath();
     }
 

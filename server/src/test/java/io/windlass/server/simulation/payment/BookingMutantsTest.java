@@ -179,7 +179,7 @@ class BookingMutantsTest {
                 bug(
                         "a balance transaction is booked in each round",
                         "payment/state/BalanceEntries",
-                        "payment.isPresent() || !isOfIntent",
+                        "payment.isPresent() || isForeign || !isOfIntent",
                         "!isOfIntent",
                         ""),
                 bug(

@@ -49,6 +49,9 @@ record CancelReservation(Reservation.Id id, String reason, boolean isDryRun, Lis
             return Outcome.refused(HotelRejection.DRAFT_EXPIRED);
         }
         long refund = now.status() == Status.PAID ? refund(now, moment) : 0;
+        if (refund > 0 && state.aftermath(id).charge() == Aftermath.ChargeStatus.DISPUTED) {
+            return Outcome.refused(HotelRejection.CHARGE_DISPUTED);
+        }
         return isDryRun ? told(state, now.status(), refund) : cancelled(state, now, refund);
     }
 

@@ -27,7 +27,10 @@ enum HotelRejection implements Rejection {
     /** The reservation was cancelled. */
     ALREADY_CANCELLED(1_609, 422, Retry.NEVER, "The reservation was cancelled"),
     /** The money has not arrived yet. */
-    PAYMENT_PENDING(1_610, 409, Retry.LATER, "The payment is in progress: try again");
+    PAYMENT_PENDING(1_610, 409, Retry.LATER, "The payment is in progress: try again"),
+    /** The provider takes no refund of a disputed charge. */
+    CHARGE_DISPUTED(
+            1_611, 409, Retry.LATER, "The charge is disputed: cancel when the dispute has ended");
 
     private final Terms terms;
 

@@ -65,6 +65,29 @@ class OnlineStaysTest {
     }
 
     @Test
+    void aDisputedStayIsCancelledAndRefundedOnceTheDisputeIsWon() {
+        house.payOnline(draft);
+        card("pays");
+        house.payments(Duration.ofSeconds(3));
+        simulate("dispute_opens");
+        assertTrue(house.cancel(draft).startsWith("charge-disputed"));
+        isNow("PAID");
+        simulate("dispute_won");
+        house.cancel(draft);
+        assertTrue(payment().contains("\"refunded\":\"200.00\""), payment());
+    }
+
+    private void simulate(String event) {
+        house.payment(
+                "POST /sandbox/payments/{payment_id}/simulate",
+                "payment_id",
+                draft + "-1",
+                "event",
+                event);
+        house.payments(Duration.ofSeconds(3));
+    }
+
+    @Test
     void moneyForAStayThatWasCancelledMeanwhileGoesBack() {
         house.payOnline(draft);
         card("times_out");

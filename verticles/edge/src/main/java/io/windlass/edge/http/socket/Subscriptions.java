@@ -10,6 +10,7 @@ import io.windlass.edge.http.handler.PathTrie;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
+import io.windlass.edge.request.RequestReader;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.FieldType;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The event subscriptions of one WebSocket client, active until it unsubscribes or disconnects:
@@ -35,6 +37,8 @@ final class Subscriptions {
     private static final String SUBSCRIBE = "subscribe";
     private static final String UNSUBSCRIBE = "unsubscribe";
     private static final String PATH = "/v1/events";
+    private static final Set<String> MEMBERS =
+            Set.of("op", "id", "features", "from", "types", "account_id");
     private static final int COUNT_MAX = 16;
     private static final int UNAVAILABLE = 503;
 
@@ -66,6 +70,11 @@ final class Subscriptions {
 
     /** Starts or ends a subscription; returns a problem if it is refused. */
     Optional<Problem> take(Map<String, Object> message, String id, Outlet outlet) {
+        Optional<String> unknown =
+                message.keySet().stream().filter(name -> !MEMBERS.contains(name)).findFirst();
+        if (unknown.isPresent()) {
+            return unknown.map(name -> Problem.of(RequestReader.unknownField(name)));
+        }
         if (UNSUBSCRIBE.equals(message.get("op"))) {
             Optional.ofNullable(open.remove(id)).ifPresent(Subscription::end);
             return Optional.empty();

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Reads the rows below the heading of a settlement file. It refuses a word that it does not know.
@@ -60,7 +61,12 @@ final class SettlementColumns {
             Pattern.compile(
                     "fail|cancel|declin|refus|reject|denied|error|void|revers|expired|unpaid");
 
+    private static final Pattern FAILED =
+            Pattern.compile(
+                    "(?i)failed|cancell?ed|declined|refused|rejected|denied|voided|expired");
+
     private final SettlementHeading heading;
+    private final boolean lacksStatus;
     private final Set<String> charges;
     private final Set<String> refunds;
     private final Set<String> successes;
@@ -96,6 +102,7 @@ final class SettlementColumns {
 
     SettlementColumns(SettlementHeading heading, FileOptions options) {
         this.heading = heading;
+        lacksStatus = heading.state < 0 && options.column("status").isEmpty();
         charges = options.words("charge_types");
         refunds = options.words("refund_types");
         successes = options.words("succeeded_statuses");
@@ -141,6 +148,10 @@ final class SettlementColumns {
         if (amount.isEmpty()) {
             return unreadable("'" + Payment.Attempt.shortened(money) + "' is not an amount");
         }
+        Optional<String> doubt = doubt(row, code);
+        if (doubt.isPresent()) {
+            return unreadable(doubt.get());
+        }
         return verdict(type, FileOptions.word(row.cell(heading.state)), kind)
                 .then(
                         verdict ->
@@ -153,6 +164,30 @@ final class SettlementColumns {
                                                         amount.get(),
                                                         code,
                                                         verdict))));
+    }
+
+    /**
+     * The reason why a row with a reference cannot count as a success in the payment's currency.
+     */
+    private Optional<String> doubt(Row row, String code) {
+        if (row.cell(heading.reference).isEmpty() || heading.isStripe) {
+            return Optional.empty();
+        }
+        if (heading.currency >= 0 && code.isEmpty()) {
+            return Optional.of("the currency is empty");
+        }
+        return IntStream.range(0, lacksStatus ? row.cells().size() : 0)
+                .filter(
+                        at ->
+                                at != heading.reference
+                                        && at != heading.type
+                                        && FAILED.matcher(row.cell(at)).matches())
+                .mapToObj(
+                        at ->
+                                "'"
+                                        + row.cell(at)
+                                        + "' looks like a status: name its column in status_column")
+                .findFirst();
     }
 
     private boolean isSum(Row row, String type) {

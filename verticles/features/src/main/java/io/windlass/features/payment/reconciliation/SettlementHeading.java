@@ -105,7 +105,9 @@ final class SettlementHeading {
         int at =
                 named.map(heading -> heading.isEmpty() ? -1 : names.indexOf(name(heading)))
                         .orElse(usual);
-        if (at < 0 && named.filter(heading -> !heading.isEmpty()).isPresent()) {
+        if (at >= 0 && names.lastIndexOf(names.get(at)) != at) {
+            troubles.add("two columns have the heading of the " + role + ": rename one");
+        } else if (at < 0 && named.filter(heading -> !heading.isEmpty()).isPresent()) {
             troubles.add(
                     "the column '"
                             + Payment.Attempt.shortened(named.get())

@@ -1,13 +1,11 @@
 package io.windlass.features.payment.rules;
 
 import io.windlass.features.payment.state.BalanceEntries;
-import io.windlass.features.payment.state.BalanceEntry;
 import io.windlass.features.payment.state.Claiming;
 import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.ProviderReport;
-import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.features.payment.state.StripeRequest;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.kernel.effect.Retry;
@@ -46,14 +44,8 @@ public sealed interface ReportEvent extends PaymentEvent {
     record FeedPageNoted(ReportCommand.NoteFeedPage cause) implements ReportEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
-            BalanceEntries entries = new BalanceEntries(state, cause.id(), cause.isOwner(), moment);
-            boolean hasStrays = false;
-            for (BalanceEntry entry : cause.entries()) {
-                hasStrays |= !entries.book(entry);
-            }
-            StripeFeed feed = state.stripe.feeds.find(cause.id()).orElseThrow();
-            state.stripe.feeds.put(
-                    feed.after(cause.reading(), hasStrays, cause.pollSeconds(), moment));
+            new BalanceEntries(state, cause.id(), cause.isOwner(), moment)
+                    .book(cause.entries(), cause.reading(), cause.pollSeconds());
         }
     }
 

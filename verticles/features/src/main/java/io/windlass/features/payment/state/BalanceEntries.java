@@ -1,7 +1,9 @@
 package io.windlass.features.payment.state;
 
 import io.windlass.kernel.rule.Moment;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Books the entries of a provider's balance, each once, so that the provider's account follows that
@@ -10,6 +12,41 @@ import java.util.Optional;
  * @param isOwner whether the tenant also books the entries that belong to none of its payments
  */
 public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner, Moment moment) {
+    /** Books a page of the feed, and moves the feed on. */
+    public void book(List<BalanceEntry> page, StripeFeed.Reading reading, int pollSeconds) {
+        boolean hasStrays = false;
+        boolean isRevised = false;
+        for (BalanceEntry entry : page) {
+            if (entry.kind() == BalanceEntry.Kind.FOREIGN) {
+                isRevised |= disown(entry.source().subject());
+            } else {
+                hasStrays |= !book(entry);
+            }
+        }
+        StripeFeed next =
+                state.stripe
+                        .feeds
+                        .find(feed)
+                        .orElseThrow()
+                        .after(reading, hasStrays, pollSeconds, moment);
+        // The list has the newest first, so a refund precedes the charge that names its tenant.
+        long since = reading.asked().sinceSeconds();
+        state.stripe.feeds.put(isRevised ? next.rewoundTo(since).woken(0, moment) : next);
+    }
+
+    /**
+     * Notes that a payment intent is another tenant's; returns true if an entry of it is booked
+     * here, and has to be read again.
+     */
+    private boolean disown(String intent) {
+        if (!isOwner || intent.isEmpty() || state.stripe.isBooked(feed, intent)) {
+            return false;
+        }
+        boolean hasEntries = state.stripe.entries.contains(id(intent));
+        state.stripe.entries.put(new BalanceEntry.Booked(id(intent), true));
+        return hasEntries;
+    }
+
     /**
      * Books an entry; returns false if it may belong to a payment whose charge is not booked yet.
      */
@@ -18,30 +55,36 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
         if (before.filter(BalanceEntry.Booked::isFinal).isPresent()) {
             return true;
         }
-        boolean isOfIntent =
-                entry.kind() == BalanceEntry.Kind.PAYMENT && !entry.source().subject().isEmpty();
+        String intent = entry.source().subject();
+        boolean isOfIntent = entry.kind() == BalanceEntry.Kind.PAYMENT && !intent.isEmpty();
         Optional<Payment> payment =
                 state.stripe
-                        .payment(feed, entry.source().subject())
+                        .payment(feed, intent)
                         .filter(
                                 found ->
                                         isOfIntent
                                                 && entry.source().reports().stream()
                                                         .noneMatch(
                                                                 report -> report.isEarly(found)));
-        if (payment.isPresent()) {
-            Purpose purpose =
-                    purpose("entry of a payment", entry)
-                            .with("payment_id", payment.get().id().paymentId());
+        boolean isForeign = isOfIntent && state.stripe.isBooked(feed, intent);
+        if (payment.isPresent() || isForeign) {
             if (before.isPresent()) {
+                Purpose purpose =
+                        payment.map(
+                                        one ->
+                                                purpose("entry of a payment", entry)
+                                                        .with("payment_id", one.id().paymentId()))
+                                .orElseGet(() -> purpose("entry of another tenant", entry));
                 add(Ledger.UNALLOCATED, entry.gross(), -1, purpose);
                 add(Ledger.COSTS, fee(entry), 1, purpose);
             }
-            book(entry, payment.get());
+            payment.ifPresent(one -> book(entry, one));
         } else if (before.isPresent() || !(isOfPayout(entry) || bookUnknown(entry))) {
             return !isOfIntent;
+        } else if (isOfIntent) {
+            state.stripe.entries.put(new BalanceEntry.Booked(id(intent), false));
         }
-        boolean isFinal = payment.isPresent() || !isOfIntent;
+        boolean isFinal = payment.isPresent() || isForeign || !isOfIntent;
         state.stripe.entries.put(new BalanceEntry.Booked(id(entry.entryId()), isFinal));
         return isFinal;
     }
@@ -83,7 +126,8 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
         Payout.Id id = new Payout.Id(feed.tenant(), entry.source().subject());
         boolean isOurs =
                 entry.kind() == BalanceEntry.Kind.TRANSFER
-                        && new Payouts(state, moment).explains(id, feed.psp(), entry.gross());
+                        && (new Payouts(state, moment).explains(id, feed.psp(), entry.gross())
+                                || isPartOfReversal(id, entry));
         if (isOurs) {
             add(
                     Ledger.COSTS,
@@ -92,6 +136,26 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
                     purpose("provider's fee", entry).with("payout_id", id.payoutId()));
         }
         return isOurs;
+    }
+
+    /** The parts of a reversal are unallocated until they add up to the payout. */
+    private boolean isPartOfReversal(Payout.Id id, BalanceEntry entry) {
+        Payouts payouts = new Payouts(state, moment);
+        OptionalLong rest = payouts.reversePart(id, entry.gross());
+        if (rest.isEmpty()) {
+            return false;
+        }
+        Purpose purpose =
+                purpose("part of a reversed transfer", entry).with("payout_id", id.payoutId());
+        add(Ledger.UNALLOCATED, entry.gross(), 1, purpose);
+        if (rest.getAsLong() == 0) {
+            BalanceEntry.Amount whole =
+                    new BalanceEntry.Amount(
+                            entry.gross().money(), state.books.standing(id).reversed());
+            add(Ledger.UNALLOCATED, whole, -1, purpose);
+            payouts.explains(id, feed.psp(), whole);
+        }
+        return true;
     }
 
     /** Books an entry of no payment or payout; returns false if that is another tenant's task. */

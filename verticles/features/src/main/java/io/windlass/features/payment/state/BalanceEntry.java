@@ -26,7 +26,9 @@ public record BalanceEntry(String entryId, Kind kind, Amount gross, long fee, Or
         /** A payout to the bank, or its reversal. */
         BANK(4, Ledger.SETTLED),
         /** A top-up, a reserve, or anything else. */
-        OTHER(5, Ledger.UNALLOCATED);
+        OTHER(5, Ledger.UNALLOCATED),
+        /** A charge or a transfer that another tenant of the same account books. */
+        FOREIGN(6, Ledger.UNALLOCATED);
 
         private final int code;
         private final String account;
@@ -65,7 +67,8 @@ public record BalanceEntry(String entryId, Kind kind, Amount gross, long fee, Or
             @Property(value = "", max = 1) List<ProviderReport> reports) {}
 
     /**
-     * An entry that is booked, or the source of one that belongs to no payment.
+     * An entry that is booked, or the source or payment intent of one that belongs to no payment of
+     * the tenant. The row of a payment intent is final once it is known to be another tenant's.
      *
      * @param isFinal false while it may still turn out to belong to a payment
      */

@@ -7,9 +7,15 @@ import io.windlass.kernel.record.RecordTable;
  *
  * @param isManual whether somebody has paid the seller outside the provider
  * @param reason of a failure that no answer of Stripe gave
+ * @param reversed the sum of the partial reversals of its transfer, in minor units
  */
 public record PayoutStanding(
-        Payout.Id id, Accounts accounts, boolean isManual, Progress transfer, String reason) {
+        Payout.Id id,
+        Accounts accounts,
+        boolean isManual,
+        Progress transfer,
+        String reason,
+        long reversed) {
     public static final RecordTable<Payout.Id, PayoutStanding> ROWS =
             RecordTable.of("payout-standings", Payout.Id.class, PayoutStanding.class);
 
@@ -25,14 +31,18 @@ public record PayoutStanding(
     }
 
     public static PayoutStanding of(Payout.Id id, Accounts accounts, boolean isManual) {
-        return new PayoutStanding(id, accounts, isManual, new Progress(false, false, false), "");
+        return new PayoutStanding(id, accounts, isManual, new Progress(false, false, false), "", 0);
     }
 
     PayoutStanding in(Accounts other) {
-        return new PayoutStanding(id, other, isManual, transfer, reason);
+        return new PayoutStanding(id, other, isManual, transfer, reason, reversed);
     }
 
     PayoutStanding with(Progress next, String newReason) {
-        return new PayoutStanding(id, accounts, isManual, next, newReason);
+        return new PayoutStanding(id, accounts, isManual, next, newReason, reversed);
+    }
+
+    PayoutStanding plusReversed(long units) {
+        return new PayoutStanding(id, accounts, isManual, transfer, reason, reversed + units);
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.features.payment.state;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Books the steps of payouts. Used by events only. */
 public record Payouts(Payments state, Moment moment) {
@@ -120,6 +121,25 @@ public record Payouts(Payments state, Moment moment) {
             end(id, Payout.Status.FAILED);
         }
         return true;
+    }
+
+    /** Counts a partial reversal and returns the rest of the payout; empty if the entry is none. */
+    OptionalLong reversePart(Payout.Id id, BalanceEntry.Amount gross) {
+        PayoutStanding standing = state.books.standing(id);
+        long rest =
+                state.payouts
+                        .find(id)
+                        .filter(
+                                one ->
+                                        one.status() != Payout.Status.FAILED
+                                                && state.seller(one).money().equals(gross.money()))
+                        .map(one -> one.amount() - standing.reversed() - gross.units())
+                        .orElse(-1L);
+        if (gross.units() <= 0 || rest < 0) {
+            return OptionalLong.empty();
+        }
+        state.books.payouts.put(standing.plusReversed(gross.units()));
+        return OptionalLong.of(rest);
     }
 
     private String code(Payout payout) {

@@ -141,7 +141,12 @@ public record StripeFeed(
 
     /** A copy whose next round covers a payment which opened at {@code nanos}. */
     StripeFeed rewound(long nanos) {
-        long seconds = Math.min(wishes.rewindSeconds, nanos / SECOND - SKEW_SECONDS);
+        return rewoundTo(nanos / SECOND - SKEW_SECONDS);
+    }
+
+    /** A copy whose next round goes back to {@code sinceSeconds}. */
+    StripeFeed rewoundTo(long sinceSeconds) {
+        long seconds = Math.min(wishes.rewindSeconds, sinceSeconds);
         return new StripeFeed(
                 id,
                 round,

@@ -33,6 +33,11 @@ record StripeApi(String url, String secretKey) {
         return "payout-" + hash(tenant, payoutId);
     }
 
+    /** Whether {@code text} is the {@link #group} of a payout of any tenant. */
+    static boolean isGroup(String text) {
+        return text.matches("payout-[0-9a-f]{32}");
+    }
+
     /** Leaves out the key. */
     @Override
     public String toString() {

@@ -91,7 +91,8 @@ final class StripeObjects {
     static Optional<BalanceEntry> entry(JsonMembers transaction, JsonMembers source, int tenant) {
         String id = id(transaction, "id");
         String category = category(transaction, source);
-        BalanceEntry.Kind kind = kind(category);
+        BalanceEntry.Kind kind =
+                isForeign(source, tenant) ? BalanceEntry.Kind.FOREIGN : kind(category);
         return StripeMoney.of(transaction)
                 .filter(money -> !id.isEmpty())
                 .map(
@@ -121,6 +122,19 @@ final class StripeObjects {
                                     new BalanceEntry.Origin(
                                             id(transaction, "source"), subject, amount, reports));
                         });
+    }
+
+    /** A charge has the metadata of its payment intent, and a transfer the group of its payout. */
+    private static boolean isForeign(JsonMembers source, int tenant) {
+        JsonMembers metadata = source.object("metadata");
+        if (!id(metadata, "payout_id").isEmpty()) {
+            return StripeApi.isGroup(id(source, "transfer_group"))
+                    && payoutId(source, tenant).isEmpty();
+        }
+        String named = id(metadata, "tenant");
+        return !id(metadata, "payment_id").isEmpty()
+                && !named.isEmpty()
+                && !named.equals(Integer.toString(tenant));
     }
 
     private static String category(JsonMembers transaction, JsonMembers source) {

@@ -117,7 +117,9 @@ record StripeSessionCalls(Payments committed, long nowNanos) {
             form.put("client_reference_id", payment.id().paymentId());
         }
         form.put("payment_intent_data[metadata][payment_id]", payment.id().paymentId());
-        form.put("metadata[tenant]", Integer.toString(payment.id().tenant()));
+        String tenant = Integer.toString(payment.id().tenant());
+        form.put("payment_intent_data[metadata][tenant]", tenant);
+        form.put("metadata[tenant]", tenant);
         form.put("metadata[payment_id]", payment.id().paymentId());
         form.put("success_url", payment.buyer().returnUrl());
         if (!details.cancelUrl().isEmpty()) {

@@ -107,6 +107,12 @@ class LaterFaultsTest {
                         "quote",
                         "reference,amount\np-1,30 EUR",
                         "\"mismatches\":1",
+                        "reference,amount,payment_state\np-1,30,failed",
+                        "looks like a status",
+                        "reference,amount,currency\np-1,30,",
+                        "currency is empty",
+                        "reference,amount,amount\np-1,30,31",
+                        "two columns",
                         "reference,net\np-1,30",
                         "amount_column")
                 .forEach((file, part) -> assertTrue(upload(file, Map.of()).contains(part), file));
