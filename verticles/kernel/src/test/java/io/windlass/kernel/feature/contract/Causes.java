@@ -12,14 +12,11 @@ final class Causes {
 
     /** Returns how many of {@code events}, from the first on, the outcome of its cause makes. */
     static <S> int check(Outcome<S> again, List<Event<S>> events) {
-        int count =
-                again instanceof Outcome.Logged<S> logged
-                        ? Math.min(logged.events().size(), events.size())
-                        : 1;
+        List<Event<S>> made =
+                again instanceof Outcome.Logged<S> logged ? logged.events() : List.of();
+        int count = Math.max(1, Math.min(made.size(), events.size()));
         assertEquals(
-                new Outcome.Logged<>(events.subList(0, count)),
-                again,
-                "the cause of an event comes to another outcome");
+                events.subList(0, count), made, () -> "the cause of an event comes to " + again);
         return count;
     }
 }
