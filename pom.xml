@@ -75,6 +75,7 @@
     <chartjs.version>4.4.3</chartjs.version>
     <commonmark.version>0.33.0</commonmark.version>
     <commons-csv.version>1.14.1</commons-csv.version>
+    <commons-io.version>2.20.0</commons-io.version>
     <errorprone.version>2.42.0</errorprone.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -346,6 +347,12 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
+      </dependency>
+      <!-- Commons CSV needs this version; another library brings an older one. -->
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

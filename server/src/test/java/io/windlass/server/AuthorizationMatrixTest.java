@@ -17,6 +17,7 @@ import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.field.Field;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.NodeConfig;
+import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.settings.Setting;
@@ -117,8 +118,11 @@ class AuthorizationMatrixTest {
         assertEquals(200, send("GET", "/v1/accounts/alice", "", OWN, ALL).status());
         for (Feature<?> feature : Features.all()) {
             for (Endpoint<?> endpoint : feature.endpoints()) {
-                // Each request of this test changes the audit trail.
-                if (!makesNew(endpoint) && !endpoint.path().equals("/v1/audit/actions")) {
+                // The requests of this test change the audit trail and the list of transfers.
+                boolean isChanged =
+                        endpoint.method() == Endpoint.Method.GET
+                                && endpoint.path().matches("/v1/(audit/actions|transfers)");
+                if (!makesNew(endpoint) && !isChanged) {
                     assertEquals(
                             shape(call(endpoint, Map.of("account_id", "alice"), OTHER, ALL)),
                             shape(call(endpoint, absent(), OTHER, ALL)),
@@ -126,6 +130,16 @@ class AuthorizationMatrixTest {
                 }
             }
         }
+        assertEquals(
+                200,
+                send(
+                                "POST",
+                                "/v1/transfers",
+                                Bodies.transfer("bank", "alice", "1.00", "own"),
+                                OWN,
+                                ALL)
+                        .status());
+        assertFalse(send("GET", "/v1/transfers", "", OTHER, ALL).body().contains("\"own\""));
         Got sums = send("GET", "/v1/audit/trial-balance", "", OTHER, ALL);
         assertTrue(sums.body().contains("\"currencies\":[]"), sums.body());
     }

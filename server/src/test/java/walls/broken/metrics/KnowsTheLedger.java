@@ -1,7 +1,8 @@
 package walls.broken.metrics;
 
+import com.prowidesoftware.swift.model.SwiftMessage;
 import org.apache.commons.csv.CSVFormat;
 import walls.broken.features.wallet.ledger.Row;
 
-/** Metrics that knows the inside of a feature, and reads CSV by itself. */
-public record KnowsTheLedger(Row row, CSVFormat format) {}
+/** Metrics that knows the inside of a feature, and reads CSV and MT940 by itself. */
+public record KnowsTheLedger(Row row, CSVFormat format, SwiftMessage statement) {}

@@ -92,7 +92,7 @@ class ForwardedAnswersTest {
     private static <S> Verb.Preparation<S> forwarded(
             CommandCodec<S> codec, Verb.Preparation<S> preparation) {
         return new Verb.Preparation<>(
-                (Verb.Inquiry<S>) preparation.inquiry(),
+                preparation.inquiry(),
                 () -> {
                     Verb.Intent<S> intent = preparation.intent().get();
                     return new Verb.Intent<>(intent.route(), forwarded(codec, intent.command()));

@@ -122,7 +122,7 @@ final class Door<S> {
                     partition -> partition.submit(feature, intent.command(), then),
                     onReply);
         } else if (step instanceof Plan.Submit<S> submit) {
-            lives.get(submit.partition())
+            deciders.get(submit.partition())
                     .post(
                             partition ->
                                     partition.submit(
@@ -149,15 +149,15 @@ final class Door<S> {
         }
     }
 
-    /** Asks partitions by their index, one after the other, until one refuses. */
+    /** Asks the leaders of partitions by their index, one after the other, until one refuses. */
     private void ask(NavigableMap<Integer, Question<S>> questions, Consumer<Answer> then) {
         Map.Entry<Integer, Question<S>> next = questions.pollFirstEntry();
         if (next == null) {
             then.accept(Answer.done(out -> {}));
             return;
         }
-        lives.get(next.getKey())
-                .post(
+        deciders.get(next.getKey())
+                .read(
                         partition ->
                                 partition.ask(
                                         feature,
@@ -168,7 +168,8 @@ final class Door<S> {
                                             } else {
                                                 then.accept(reply.answer());
                                             }
-                                        }));
+                                        }),
+                        () -> then.accept(Unavailable.FAILED));
     }
 
     /** Asks the partitions from {@code index} on, in rounds; {@code last} is the newest reply. */

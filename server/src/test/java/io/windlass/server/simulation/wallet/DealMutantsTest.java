@@ -32,8 +32,8 @@ class DealMutantsTest {
                             "a leg spends what another one has reserved",
                             new SourceMutant(
                                             WALLET + "tcc/Changes.java",
-                                            "(isReserved ? sums.held : -sums.posted)",
-                                            "(isReserved ? 0 : -sums.posted)")
+                                            "(isReserved ? sums.held - brought : -sums.posted)",
+                                            "(isReserved ? -brought : -sums.posted)")
                                     .tryingFirst(25),
                             "I10"),
                     new Planted(
@@ -82,8 +82,8 @@ class DealMutantsTest {
                             "a receiver elsewhere is not told what a hold sets free",
                             new SourceMutant(
                                     WALLET + "holds/Holds.java",
-                                    "terms.tenant(), paid, released)",
-                                    "terms.tenant(), paid, 0)"),
+                                    "terms.tenant(), paid, released, credits)",
+                                    "terms.tenant(), paid, 0, credits)"),
                             "I16"));
 
     @TempDir private Path directory;

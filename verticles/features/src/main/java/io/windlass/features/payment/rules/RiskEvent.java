@@ -9,7 +9,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 /** Events of the risk check. */
 public sealed interface RiskEvent extends PaymentEvent {
@@ -70,7 +70,7 @@ public sealed interface RiskEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             new ReviewNoted(cause.failure())
-                    .evolve(state, moment, TimeUnit.SECONDS.toNanos(cause.pauseSeconds()));
+                    .evolve(state, moment, Duration.ofSeconds(cause.pauseSeconds()).toNanos());
         }
     }
 }

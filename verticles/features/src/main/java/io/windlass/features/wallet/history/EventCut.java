@@ -104,7 +104,7 @@ public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer>
 
     /** The released pattern stays the first alternative, which shows that it still matches. */
     private static String cutsOrPlaces(String pattern) {
-        return pattern.formatted(CUT) + "|" + pattern.formatted(PLACES);
+        return pattern.replace("%s", CUT) + "|" + pattern.replace("%s", PLACES);
     }
 
     /** Reads positions. */
