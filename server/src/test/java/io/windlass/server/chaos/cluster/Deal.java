@@ -45,9 +45,9 @@ record Deal(String path, String body, Order order, int partition, Optional<Deal>
                 "{\"transaction_id\":\"%s\",\"legs\":[%s,%s,%s]}"
                         .formatted(
                                 first.id(),
-                                first.body(),
-                                orders.next(random).body(),
-                                orders.next(random).body());
+                                first.leg(),
+                                orders.next(random).leg(),
+                                orders.next(random).leg());
         return of("/v1/transfers/group", body, first, orders.partition(first));
     }
 

@@ -1,6 +1,7 @@
 package io.windlass.server.simulation.harness;
 
 import io.windlass.edge.node.routing.RoutingRejection;
+import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
@@ -115,8 +116,14 @@ final class Door<S> {
                                     onReply));
         } else if (step instanceof Plan.Execute<S> execute) {
             Verb.Intent<S> intent = execute.intent().in(lives.size(), 1);
+            // A claim that follows the command of a call is no part of its answer.
+            boolean isClaim = ClaimIds.class.isInstance(intent.command());
             Consumer<Reply> then =
-                    reply -> run(execute.then().apply(reply.answer()), reply, onReply);
+                    reply ->
+                            run(
+                                    execute.then().apply(reply.answer()),
+                                    isClaim ? last : reply,
+                                    onReply);
             deliver(
                     intent.route(),
                     partition -> partition.submit(feature, intent.command(), then),

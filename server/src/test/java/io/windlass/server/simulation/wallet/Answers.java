@@ -54,12 +54,8 @@ public final class Answers {
 
     /** The leader has seen all that had committed anywhere when the command was sent. */
     public void isNew(Call call, Reply reply, long known) {
-        // The opening of a striped account may end in another partition than it began in.
-        int home = Names.home(call, ledgers.size()) + 1;
         boolean isNew =
-                reply.positions().stream()
-                        .filter(position -> !call.isStriped() || position.partition() == home)
-                        .allMatch(position -> position.sequence() >= known);
+                reply.positions().stream().allMatch(position -> position.sequence() >= known);
         Violation.unless(
                 isNew
                         || reply.answer().equals(SharedTable.STALE)

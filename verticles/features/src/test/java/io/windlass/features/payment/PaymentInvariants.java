@@ -72,7 +72,8 @@ final class PaymentInvariants {
         assertEquals(stripe.total("payout", "amount"), posted(psp, "settled:USD"), "settled");
         assertEquals(
                 stripe.total("transfer", "amount"), posted(psp, "transferred:USD"), "transferred");
-        stripe.disputes()
+        stripe.disputes().stream()
+                .filter(id -> !hasFailedUnseen(stripe.intent(id)))
                 .forEach(
                         id ->
                                 assertEquals(
@@ -84,6 +85,14 @@ final class PaymentInvariants {
                                                 .word(),
                                         "a dispute"));
         checkLedger();
+    }
+
+    /** Whether the failure of a charge was the first that the node heard of its outcome. */
+    private boolean hasFailedUnseen(String intent) {
+        return state.stripe
+                .payment(new StripeFeed.Id(0, Psp.STRIPE_TEST), intent)
+                .filter(one -> !one.isBooked() && state.books.standing(one).failure().isFailed())
+                .isPresent();
     }
 
     /** Holds when a transfer is released: it knows the disputes that Stripe had when it began. */

@@ -5,9 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PaymentPropertyTest {
     private static final int RUNS = 5;
+
+    /** A debit succeeds, is refunded or disputed, and fails, all before the node hears of it. */
+    @ParameterizedTest
+    @ValueSource(longs = {2_003_632, 2_006_482, 2_007_460, 2_007_768})
+    void theEntriesOfAChargeThatFailedUnseenAreBookedOnce(long seed) {
+        assertEquals(Optional.empty(), PaymentRun.of(seed).failure());
+    }
 
     /** The charge of a debit is listed before its payment intent is known, and the debit fails. */
     @Test

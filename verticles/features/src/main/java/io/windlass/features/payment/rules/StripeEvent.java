@@ -50,9 +50,13 @@ public sealed interface StripeEvent extends PaymentEvent {
         private void ask(Payments state, Payment payment, Moment moment, StripeSession session) {
             long now = moment.timeNanos();
             boolean isNone = cause.isRefused() && session.sessionId().isEmpty();
+            // The debit of a payment that has ended may still succeed, and must then be refunded.
+            boolean isLate = !payment.isOpen() && !session.intent().isEmpty();
             boolean isDebit =
                     state.books.isOpen(payment.id().tenant())
-                            && (cause.news().isComplete() || payment.status() == Status.PROCESSING);
+                            && (cause.news().isComplete()
+                                    || payment.status() == Status.PROCESSING
+                                    || isLate);
             Retry again =
                     isDebit
                             ? StripeRequest.patiently(session.retry(), now)

@@ -12,6 +12,9 @@ import java.util.OptionalLong;
  * @param isOwner whether the tenant also books the entries that belong to none of its payments
  */
 public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner, Moment moment) {
+    /** Begins the name of the row of a payment intent. */
+    private static final String INTENT = "intent ";
+
     /** Books a page of the feed, and moves the feed on. */
     public void book(List<BalanceEntry> page, StripeFeed.Reading reading, int pollSeconds) {
         boolean hasStrays = false;
@@ -39,11 +42,11 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
      * here, and has to be read again.
      */
     private boolean disown(String intent) {
-        if (!isOwner || intent.isEmpty() || state.stripe.isBooked(feed, intent)) {
+        if (!isOwner || intent.isEmpty() || state.stripe.isBooked(feed, INTENT + intent)) {
             return false;
         }
-        boolean hasEntries = state.stripe.entries.contains(id(intent));
-        state.stripe.entries.put(new BalanceEntry.Booked(id(intent), true));
+        boolean hasEntries = state.stripe.entries.contains(id(INTENT + intent));
+        state.stripe.entries.put(new BalanceEntry.Booked(id(INTENT + intent), true));
         return hasEntries;
     }
 
@@ -66,7 +69,7 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
                                                 && entry.source().reports().stream()
                                                         .noneMatch(
                                                                 report -> report.isEarly(found)));
-        boolean isForeign = isOfIntent && state.stripe.isBooked(feed, intent);
+        boolean isForeign = isOfIntent && state.stripe.isBooked(feed, INTENT + intent);
         if (payment.isPresent() || isForeign) {
             if (before.isPresent()) {
                 Purpose purpose =
@@ -79,14 +82,28 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
                 add(Ledger.COSTS, fee(entry), 1, purpose);
             }
             payment.ifPresent(one -> book(entry, one));
+        } else if (isOfIntent && isNeverBooked(intent)) {
+            if (before.isEmpty()) {
+                new BalanceEntries(state, feed, true, moment).bookUnknown(entry);
+            }
+            state.stripe.entries.put(new BalanceEntry.Booked(id(entry.entryId()), true));
+            return true;
         } else if (before.isPresent() || !(isOfPayout(entry) || bookUnknown(entry))) {
             return !isOfIntent;
         } else if (isOfIntent) {
-            state.stripe.entries.put(new BalanceEntry.Booked(id(intent), false));
+            state.stripe.entries.put(new BalanceEntry.Booked(id(INTENT + intent), false));
         }
         boolean isFinal = payment.isPresent() || isForeign || !isOfIntent;
         state.stripe.entries.put(new BalanceEntry.Booked(id(entry.entryId()), isFinal));
         return isFinal;
+    }
+
+    /** Whether the charge failed before we knew of its success, so that no seller ever had it. */
+    private boolean isNeverBooked(String intent) {
+        return state.stripe
+                .payment(feed, intent)
+                .filter(one -> !one.isBooked() && state.books.standing(one).failure().isFailed())
+                .isPresent();
     }
 
     /** Books an entry of a payment: its report, its fee, and an amount that the report lacks. */
