@@ -111,7 +111,8 @@ public final class Callers {
     /** Says why {@link #find} has refused {@code credentials}. */
     public String refusal(Credentials credentials) {
         if (!credentials.hasToken()) {
-            return "missing, unknown or expired API key: send the header Authorization: Bearer KEY";
+            return "missing or unknown API key, or it has expired: send the header Authorization:"
+                    + " Bearer KEY";
         }
         String token = credentials.token().or(credentials::bearer).orElse("");
         return provider.filter(any -> PageToken.keyId(token).isEmpty())
