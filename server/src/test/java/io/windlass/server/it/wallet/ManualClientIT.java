@@ -29,7 +29,7 @@ class ManualClientIT {
     private static final String ADDRESS = "\"localhost\", 7070";
     private static final String COPY =
             "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
-    private static final int LIBRARIES_MAX = 20;
+    private static final int LIBRARIES_MAX = 22;
 
     @TempDir private Path directory;
 

@@ -128,7 +128,8 @@ class WalletIT {
                         + "\",\"time\":\""
                         + done.at("/time")
                         + "\",\"reversed\":\"0.00\",\"reversals\":[],\"reverses\":null,"
-                        + "\"description\":\"\",\"metadata\":{}}";
+                        + "\"description\":\"\",\"metadata\":{},"
+                        + "\"value_date\":null,\"hold_id\":null}";
         assertEquals(expected, read.body());
         http.get("/v1/transfers/t-4?from_account=erin")
                 .problem(404, "transfer-not-found", "not-executed", "never");

@@ -1,5 +1,6 @@
 package io.windlass.kernel.feature;
 
+import io.windlass.base.check.Invariant;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
@@ -18,6 +19,6 @@ public interface BatchPlans<S> {
      */
     default Plan<S> beforeBatch(
             Map<Integer, Verb.Intent<S>> intents, int first, ObjIntConsumer<Answer> onRefused) {
-        return partitions -> new Plan.Done<>(Answer.done(out -> {}));
+        throw new Invariant("the items of a batch have plans, and their feature runs none");
     }
 }
