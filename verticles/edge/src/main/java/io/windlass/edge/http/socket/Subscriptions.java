@@ -20,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The event subscriptions of one WebSocket client, active until it unsubscribes or disconnects:
@@ -37,8 +36,8 @@ final class Subscriptions {
     private static final String SUBSCRIBE = "subscribe";
     private static final String UNSUBSCRIBE = "unsubscribe";
     private static final String PATH = "/v1/events";
-    private static final Set<String> MEMBERS =
-            Set.of("op", "id", "features", "from", "types", "account_id");
+    private static final List<String> MEMBERS =
+            List.of("op", "id", "features", "from", "types", "account_id");
     private static final int COUNT_MAX = 16;
     private static final int UNAVAILABLE = 503;
 
