@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 
 /**
  * Reads a table of one account's movements as banks export it, or one with from and to columns.
- * Where signs or fees can be read in several ways, the file's balances decide; without them it is
- * refused.
+ * The file's balances decide between several readings of signs or fees; without balances such a
+ * file is refused.
  */
 final class BankFile {
     private final BankOptions options;
