@@ -53,8 +53,10 @@ class StripePeer {
                 .setClientReferenceId("p-1")
                 .putMetadata("tenant", "0")
                 .putMetadata("payment_id", "p-1")
-                .setPaymentIntentData(
-                        PaymentIntentData.builder().putMetadata("payment_id", "p-1").build())
+                .setPaymentIntentData(PaymentIntentData.builder()
+                        .putMetadata("payment_id", "p-1")
+                        .putMetadata("tenant", "0")
+                        .build())
                 .setSuccessUrl(RETURN_URL)
                 .setExpiresAt(0L)
                 .addLineItem(LineItem.builder().setQuantity(1L).setPriceData(price).build())

@@ -21,9 +21,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Reads a table of one account's movements as banks export it, or one with from and to columns.
- * The file's balances decide between several readings of signs or fees; without balances such a
- * file is refused.
+ * Reads a table of one account's movements as banks export it, or one with from and to columns. The
+ * file's balances decide between several readings of signs or fees; without balances such a file is
+ * refused.
  */
 final class BankFile {
     private final BankOptions options;
