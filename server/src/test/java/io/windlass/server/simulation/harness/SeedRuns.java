@@ -2,6 +2,7 @@ package io.windlass.server.simulation.harness;
 
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
 
@@ -19,7 +20,7 @@ public final class SeedRuns {
     private final AtomicLong taken = new AtomicLong();
     private final AtomicLong done = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
-    private final AtomicLong virtualNanos = new AtomicLong();
+    private final DoubleAdder virtualNanos = new DoubleAdder();
     private final AtomicLong events = new AtomicLong();
     private final AtomicLong boots = new AtomicLong();
 
@@ -68,7 +69,7 @@ public final class SeedRuns {
                 seeds,
                 failed.get(),
                 seeds / hours,
-                virtualNanos.get() / NANOS_PER_HOUR);
+                virtualNanos.sum() / NANOS_PER_HOUR);
         return failed.get() == 0 && done.get() == seeds;
     }
 
@@ -76,7 +77,7 @@ public final class SeedRuns {
         for (long i = taken.getAndIncrement(); i < seeds; i = taken.getAndIncrement()) {
             try {
                 Result result = check(simulation, firstSeed + i);
-                virtualNanos.addAndGet(result.nanos());
+                virtualNanos.add((double) result.nanos());
                 events.addAndGet(result.events());
                 boots.addAndGet(result.boots());
                 result.failure().ifPresent(this::tell);

@@ -9,6 +9,7 @@ import io.windlass.features.payment.reconciliation.LedgerAudit;
 import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentStanding;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.Psp;
@@ -17,6 +18,7 @@ import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.SettlementItem;
 import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.kernel.answer.Answer;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +34,7 @@ final class PaymentInvariants {
     private final Set<String> paidOrders = new HashSet<>();
     private final Map<String, Long> atSandbox = new HashMap<>();
     private final Map<String, Long> owed = new HashMap<>();
+    private final Map<Psp, Long> unallocated = new EnumMap<>(Psp.class);
 
     PaymentInvariants(MoneyPartition node, StripeModel stripe) {
         this.node = node;
@@ -60,6 +63,8 @@ final class PaymentInvariants {
                         + posted(Psp.SANDBOX, "costs:USD")
                         + posted(Psp.SANDBOX, "settled:USD"),
                 "the sandbox's account is wrong");
+        unallocated.forEach(
+                (one, sum) -> assertEquals(sum, posted(one, "unallocated:USD"), "unallocated"));
         Psp psp = Psp.STRIPE_TEST;
         assertEquals(
                 stripe.total("", "fee") - stripe.total("", "amount"),
@@ -91,8 +96,14 @@ final class PaymentInvariants {
     private boolean hasFailedUnseen(String intent) {
         return state.stripe
                 .payment(new StripeFeed.Id(0, Psp.STRIPE_TEST), intent)
-                .filter(one -> !one.isBooked() && state.books.standing(one).failure().isFailed())
+                .filter(this::hasFailedUnseen)
                 .isPresent();
+    }
+
+    /** The entries of such a payment are in the unallocated account, and not in its own row. */
+    private boolean hasFailedUnseen(Payment payment) {
+        PaymentStanding standing = state.books.standing(payment);
+        return standing.psp().isStripe() && !payment.isBooked() && standing.failure().isFailed();
     }
 
     /** Holds when a transfer is released: it knows the disputes that Stripe had when it began. */
@@ -147,10 +158,13 @@ final class PaymentInvariants {
         }
         long kept = stripe.kept(id) + atSandbox.getOrDefault(id, 0L);
         long ofOrders = payment.isBooked() ? payment.amount() - payment.refunded() : 0;
-        assertEquals(
-                ofOrders + state.books.standing(payment).unallocated(),
-                kept,
-                "the provider has another sum");
+        if (!hasFailedUnseen(payment)) {
+            assertEquals(
+                    ofOrders + state.books.standing(payment).unallocated(),
+                    kept,
+                    "the provider has another sum");
+        }
+        unallocated.merge(state.books.standing(payment).psp(), kept - ofOrders, Long::sum);
         assertEquals(
                 payment.isPaid() ? Math.max(0, kept) : 0,
                 ofOrders,

@@ -13,7 +13,7 @@ class PaymentPropertyTest {
 
     /** A debit succeeds, is refunded or disputed, and fails, all before the node hears of it. */
     @ParameterizedTest
-    @ValueSource(longs = {2_003_632, 2_006_482, 2_007_460, 2_007_768})
+    @ValueSource(longs = {2_001_370, 2_003_632, 2_006_482, 2_007_460, 2_007_768})
     void theEntriesOfAChargeThatFailedUnseenAreBookedOnce(long seed) {
         assertEquals(Optional.empty(), PaymentRun.of(seed).failure());
     }

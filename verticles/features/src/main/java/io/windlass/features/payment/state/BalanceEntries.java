@@ -4,6 +4,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /**
  * Books the entries of a provider's balance, each once, so that the provider's account follows that
@@ -84,7 +85,11 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
             payment.ifPresent(one -> book(entry, one));
         } else if (isOfIntent && isNeverBooked(intent)) {
             if (before.isEmpty()) {
-                new BalanceEntries(state, feed, true, moment).bookUnknown(entry);
+                String id = state.stripe.payment(feed, intent).orElseThrow().id().paymentId();
+                bookUnallocated(
+                        entry,
+                        step -> purpose(step, entry).with("payment_id", id),
+                        "entry of a failed charge");
             }
             state.stripe.entries.put(new BalanceEntry.Booked(id(entry.entryId()), true));
             return true;
@@ -186,8 +191,14 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
                     case BANK -> "payout to the bank";
                     default -> "entry of no payment";
                 };
-        add(entry.kind().account(), entry.gross(), 1, purpose(step, entry));
-        add(Ledger.COSTS, fee(entry), -1, purpose("provider's fee", entry));
+        bookUnallocated(entry, name -> purpose(name, entry), step);
+        return true;
+    }
+
+    private void bookUnallocated(
+            BalanceEntry entry, Function<String, Purpose> purpose, String step) {
+        add(entry.kind().account(), entry.gross(), 1, purpose.apply(step));
+        add(Ledger.COSTS, fee(entry), -1, purpose.apply("provider's fee"));
         String source = entry.source().sourceId();
         if (entry.kind() == BalanceEntry.Kind.PAYMENT && !source.isEmpty()) {
             // A settlement file names this entry by its source, and must not book it again.
@@ -201,7 +212,6 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
                             SettlementItem.of(
                                     feed.tenant(), kind, source, entry.gross().money(), 0, 0));
         }
-        return true;
     }
 
     private static BalanceEntry.Amount fee(BalanceEntry entry) {
