@@ -30,7 +30,7 @@ http:
     seconds: 20     # timeout for a request body, plus a second for each KiB received
     bytes: 65536
   bodies:
-    bytes: 268435456 # memory for all incomplete request bodies; above it the answer is 503
+    bytes: 0        # memory for all incomplete request bodies, above it 503; 0: the part requests of memory
   stream:           # limits of each WebSocket at /v1/stream
     bytes: 69632    # maximum message size
     requests: 256   # maximum requests in flight
@@ -137,6 +137,11 @@ ids:                 # idempotency keys (transaction ids), which never expire
                      # tables use half of their memory
   sealed: 1000000    # ids in each file on disk; fewer when memory is short
 
-memory:
-  tables: 0          # memory limit for accounts and ids, in bytes; 0: half of the maximum heap. At three
-                     # quarters no account can be opened; old ids move to disk
+systems: all         # or a list of wallet, payments, hotel, leaderboards, friends, places, queue, metrics;
+                     # the same on all nodes. Payments bring the wallet, and hotels both
+
+memory:              # 80% of the heap is divided into parts; GET /v1/info shows them
+  parts: []          # percent of the heap for some parts, like [series=20%, live=2%]; the others share the rest
+  tenants: []        # percent of each part that a tenant may take, like [7=20%, default=50%]; unnamed: all
+  tables: 0          # the part money in bytes, and beside it a quarter of that for live, an eighth each for
+                     # queue and alerts; 0: as memory.parts says

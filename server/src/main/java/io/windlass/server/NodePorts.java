@@ -19,6 +19,8 @@ import io.windlass.edge.node.routing.NodeService;
 import io.windlass.edge.resp.RespSettings;
 import io.windlass.edge.resp.SharedResp;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.partitions.QueueNodes;
 import io.windlass.server.systems.NodeAccess;
@@ -35,7 +37,7 @@ final class NodePorts {
     private final LeaderMap leaders;
     private final NodeMetrics metrics;
     private final QueuePort queue;
-    private final ReplyRoom replies = ReplyRoom.ofHeap();
+    private final ReplyRoom replies;
 
     NodePorts(
             NodeConfig config,
@@ -47,6 +49,7 @@ final class NodePorts {
             PrometheusMeterRegistry registry,
             NodeMetrics metrics) {
         this.config = config;
+        this.replies = ReplyRoom.of(config.memory().pool(MemoryPart.REPLIES));
         this.servers = new PortServers(vertx, config.loops().http());
         this.features = features;
         this.service = service;
@@ -64,7 +67,8 @@ final class NodePorts {
         NodeMeters.register(registry, config, info);
         HttpSettings http = config.http().settings();
         OpenConnections all = new OpenConnections();
-        SharedHttp shared = SharedHttp.of(registry, access.callers(), http.sizes().bodies(), all);
+        MemoryPool bodies = config.memory().pool(MemoryPart.REQUESTS);
+        SharedHttp shared = SharedHttp.of(registry, access.callers(), bodies, all);
         SharedHttp open = metrics.serve(shared, info.version());
         SharedBinary alone =
                 SharedBinary.of(registry, shared.callers(), all, shared.bodies(), replies);

@@ -114,6 +114,8 @@ public final class FusedNode implements AutoCloseable {
                 plan.metrics(),
                 plan.payments(),
                 plan.ways(),
-                plan.access());
+                plan.access(),
+                plan.systems(),
+                plan.memory());
     }
 }

@@ -11,16 +11,16 @@ import java.util.Optional;
  */
 public enum GroupKind {
     /** Data that is kept forever. Every node has this group from its first start. */
-    MONEY(1, Optional.of(Setting.GROUPS_MONEY_PARTITIONS), 1),
+    MONEY(1, Optional.of(Setting.GROUPS_MONEY_PARTITIONS)),
 
     /** Frequently changing data that has little value after a month. */
-    LIVE(1_001, Optional.of(Setting.GROUPS_LIVE_PARTITIONS), 4),
+    LIVE(1_001, Optional.of(Setting.GROUPS_LIVE_PARTITIONS)),
 
     /** Queued messages; each topic sets its retention. */
-    QUEUE(2_001, Optional.of(Setting.GROUPS_QUEUE_PARTITIONS), 8),
+    QUEUE(2_001, Optional.of(Setting.GROUPS_QUEUE_PARTITIONS)),
 
     /** Metrics. */
-    METRICS(3_001, Optional.empty(), 8);
+    METRICS(3_001, Optional.empty());
 
     /**
      * The highest number of partitions in a group; numbers of the next group begin after this
@@ -30,17 +30,14 @@ public enum GroupKind {
 
     private final int first;
     private final Optional<Setting> partitions;
-    private final int memoryShare;
 
     /**
      * @param first the number of its lowest partition
      * @param partitions says how many it has; one without it
-     * @param memoryShare which part it gets of the memory that the tables of money have, beside it
      */
-    GroupKind(int first, Optional<Setting> partitions, int memoryShare) {
+    GroupKind(int first, Optional<Setting> partitions) {
         this.first = first;
         this.partitions = partitions;
-        this.memoryShare = memoryShare;
     }
 
     /** The group with the name that features use, if this version knows it. */
@@ -67,9 +64,5 @@ public enum GroupKind {
 
     Optional<Setting> partitions() {
         return partitions;
-    }
-
-    int memoryShare() {
-        return memoryShare;
     }
 }

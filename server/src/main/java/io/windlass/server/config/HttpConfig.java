@@ -37,7 +37,7 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
     private static final int RATE_MAX = 1_000_000;
     private static final int SECONDS_MAX = 3_600;
 
-    static HttpConfig of(Settings settings) {
+    static HttpConfig of(Settings settings, MemoryBudget memory) {
         List<ApiKey> keys = keys(settings);
         String host = host(settings);
         if (keys.isEmpty() && !LOOPBACK.contains(host)) {
@@ -53,7 +53,7 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
                 new HttpSettings(
                         new Address(host, settings.number(Setting.HTTP_PORT, 0, 65_535)),
                         tls(settings),
-                        sizes(settings),
+                        sizes(settings, memory),
                         times(settings),
                         stream(settings),
                         origins(settings));
@@ -151,15 +151,21 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
                 : Optional.of(new TlsFiles(certificate, key));
     }
 
-    /** If the open-file limit lowers the connection limit, the per-address limit scales with it. */
-    private static HttpSizes sizes(Settings settings) {
-        int wanted = settings.number(Setting.HTTP_CONNECTIONS, 1, MIB);
+    /** The connection limit that the settings ask for. */
+    static int connections(Settings settings) {
+        return settings.number(Setting.HTTP_CONNECTIONS, 1, MIB);
+    }
+
+    /** If open files or memory lower the connection limit, the per-address limit scales with it. */
+    private static HttpSizes sizes(Settings settings, MemoryBudget memory) {
+        int wanted = connections(settings);
         int ofAddress = settings.number(Setting.HTTP_ADDRESS_CONNECTIONS, 1, MIB);
-        int connections = FileLimit.connections(wanted, FileLimit.max());
+        int connections =
+                FileLimit.connections(Math.min(wanted, memory.connections()), FileLimit.max());
         long part = Math.max(1, (long) ofAddress * connections / wanted);
         return new HttpSizes(
                 settings.number(Setting.HTTP_BODY_BYTES, 1_024, MIB),
-                settings.number(Setting.HTTP_BODIES_BYTES, 8 * MIB, Integer.MAX_VALUE),
+                (int) Math.min(Integer.MAX_VALUE, memory.pool(MemoryPart.REQUESTS).limit()),
                 settings.number(Setting.HTTP_HEADER_BYTES, 1_024, MIB),
                 settings.number(Setting.HTTP_LINE_BYTES, 256, MIB),
                 connections,

@@ -39,6 +39,8 @@ import java.util.Optional;
  * @param payments where buyers pay
  * @param ways of alerts to people
  * @param access end users, the owner's rights and the way out
+ * @param systems those that the node serves
+ * @param memory the division of the heap
  */
 public record NodeConfig(
         PeerConfig peers,
@@ -58,7 +60,9 @@ public record NodeConfig(
         MetricsConfig metrics,
         PaymentConfig payments,
         NotifierSettings ways,
-        AccessConfig access) {
+        AccessConfig access,
+        Systems systems,
+        MemoryBudget memory) {
     private static final int SEGMENT_BYTES_MIN = 1 << 20;
     private static final int INBOX_COMMANDS_MAX = 1 << 20;
     private static final int SNAPSHOT_INTERVAL = 10_000;
@@ -67,7 +71,9 @@ public record NodeConfig(
     public static NodeConfig of(Settings settings, GroupCounts counts) throws IOException {
         Groups groups = Groups.of(settings, counts);
         int partitions = groups.money().partitions();
-        HttpConfig http = HttpConfig.of(settings);
+        Systems systems = Systems.of(settings);
+        MemoryBudget memory = MemoryBudget.of(settings, systems, Runtime.getRuntime().maxMemory());
+        HttpConfig http = HttpConfig.of(settings, memory);
         int loops = settings.number(Setting.HTTP_LOOPS, 0, 64);
         int segment =
                 settings.number(Setting.LOG_SEGMENT_BYTES, SEGMENT_BYTES_MIN, Integer.MAX_VALUE);
@@ -79,7 +85,7 @@ public record NodeConfig(
                         PartitionFiles.frameBytesMax(segment) / 2,
                         usual.framesInFlight(),
                         usual.waitNanos(),
-                        state(settings, partitions));
+                        state(settings, memory.pool(MemoryPart.MONEY).limit() / partitions));
         return new NodeConfig(
                 PeerConfig.of(settings),
                 http,
@@ -98,7 +104,9 @@ public record NodeConfig(
                 MetricsConfig.of(settings),
                 PaymentConfig.of(settings),
                 NotifierConfig.of(settings),
-                AccessConfig.of(settings, counts, http.isPrivate()));
+                AccessConfig.of(settings, counts, http.isPrivate()),
+                systems,
+                memory);
     }
 
     private static Optional<RespSettings> resp(Settings settings, HttpSettings http) {
@@ -119,13 +127,11 @@ public record NodeConfig(
                 : Optional.of(new Address(http.address().host(), number));
     }
 
-    private static Limits.State state(Settings settings, int partitions) {
-        long memory = settings.count(Setting.MEMORY_TABLES);
-        long tables = memory > 0 ? memory : Runtime.getRuntime().maxMemory() / 2;
+    private static Limits.State state(Settings settings, long tableBytes) {
         return new Limits.State(
                 settings.count(Setting.SNAPSHOT_BYTES),
                 settings.count(Setting.SNAPSHOT_EVENTS),
-                tables / partitions,
+                tableBytes,
                 new Limits.Ids(
                         settings.count(Setting.IDS_HOT),
                         settings.number(Setting.IDS_SEALED, 1, IDS_SEALED_MAX)));
@@ -134,7 +140,7 @@ public record NodeConfig(
     /** All bounds of the node. */
     public NodeLimits allLimits() {
         int eventBytes = PartitionFiles.log(1, segmentBytes).eventBytesMax();
-        return new NodeLimits(http, binary, limits, money().partitions(), eventBytes);
+        return new NodeLimits(http, binary, limits, money().partitions(), eventBytes, memory);
     }
 
     /** The group that every node has. */
@@ -147,9 +153,9 @@ public record NodeConfig(
             PartitionGroup group, int number, List<Feature<?>> features) {
         LogSettings log = PartitionFiles.log(number, segmentBytes);
         RaftSettings raft = new RaftSettings(peers.node(), peers.names(), log, SNAPSHOT_INTERVAL);
-        long tables = limits.state().tableBytes() * money().partitions();
+        long tables = memory.pool(MemoryPart.tablesOf(group.kind())).limit();
         Limits own =
-                group.limits(limits, tables)
+                limits.withTables(tables / group.partitions())
                         .keeping(keptNanos(group.kind()))
                         .caring(groups.retention().care(group.kind()));
         return new PartitionSettings(group.name(), features, raft, own);

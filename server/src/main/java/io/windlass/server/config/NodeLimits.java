@@ -14,16 +14,22 @@ import io.windlass.kernel.partition.Limits;
  * @param partition the limits of each partition
  * @param partitions the number of partitions
  * @param eventBytes how many bytes one command may write to the log
+ * @param memory the division of the heap
  */
 record NodeLimits(
-        HttpConfig http, BinaryConfig binary, Limits partition, int partitions, int eventBytes)
+        HttpConfig http,
+        BinaryConfig binary,
+        Limits partition,
+        int partitions,
+        int eventBytes,
+        MemoryBudget memory)
         implements Document {
     @Override
     public void write(DocumentWriter out) {
         http.limits(out);
         binary.limits(out);
-        ReplyRoom replies = ReplyRoom.ofHeap();
-        out.number("unread_replies_bytes", replies.bytesMax());
+        ReplyRoom replies = ReplyRoom.of(memory.pool(MemoryPart.REPLIES));
+        out.number("unread_replies_bytes", replies.pool().limit());
         out.number("connection_unread_replies_bytes", replies.connectionBytesMax());
         out.number("batch_bytes", BatchLimits.DEFAULT.bodyBytesMax());
         out.number("batch_items", BatchLimits.DEFAULT.itemsMax());

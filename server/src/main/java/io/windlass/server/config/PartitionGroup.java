@@ -1,6 +1,5 @@
 package io.windlass.server.config;
 
-import io.windlass.kernel.partition.Limits;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -38,15 +37,5 @@ public record PartitionGroup(GroupKind kind, int partitions) {
     /** The durability guarantee: a write is acknowledged once a majority has synced it. */
     public String durability() {
         return DURABILITY;
-    }
-
-    /**
-     * The limits of each partition in this group.
-     *
-     * @param usual the limits common to all partitions
-     * @param tableBytes the table memory budget of the money group
-     */
-    Limits limits(Limits usual, long tableBytes) {
-        return usual.withTables(tableBytes / kind.memoryShare() / partitions);
     }
 }

@@ -29,8 +29,11 @@ public enum Setting {
     HTTP_TLS_KEY(""),
     /** The largest body of a single request in bytes. */
     HTTP_BODY_BYTES("65536"),
-    /** All bodies together that come in several pieces, in bytes. */
-    HTTP_BODIES_BYTES("268435456"),
+    /**
+     * All bodies together that come in several pieces, in bytes; 0 for their part of the memory
+     * budget.
+     */
+    HTTP_BODIES_BYTES("0"),
     /** The seconds for a body, with a second more for each KiB that came. */
     HTTP_BODY_SECONDS("20"),
     /** All header fields of a request together, in bytes. */
@@ -198,8 +201,14 @@ public enum Setting {
     IDS_HOT("4000000"),
     /** The number of older ids in a file. */
     IDS_SEALED("1000000"),
-    /** Memory for the tables of all partitions in bytes; 0 for half of the largest heap. */
-    MEMORY_TABLES("0");
+    /** Memory for the tables of money in bytes; 0 for their part of the memory budget. */
+    MEMORY_TABLES("0"),
+    /** The shares of the heap for parts of the memory budget, like {@code series=20%}. */
+    MEMORY_PARTS(""),
+    /** The shares of each part that tenants may take, like {@code 7=20%,default=50%}. */
+    MEMORY_TENANTS(""),
+    /** The systems that the node serves, like {@code wallet,queue}. */
+    SYSTEMS("all");
 
     private static final String VARIABLE_PREFIX = "WINDLASS_";
 

@@ -23,6 +23,11 @@ public final class Settings {
         return values.get(setting);
     }
 
+    /** Whether a setting has its default value. */
+    public boolean isDefault(Setting setting) {
+        return values.get(setting).equals(setting.defaultValue());
+    }
+
     /** Splits a value at commas, dropping empty items. */
     public List<String> list(Setting setting) {
         return Arrays.stream(values.get(setting).split(",", -1))

@@ -25,27 +25,27 @@ class HttpConfigTest {
         String line = newLine();
         Path file = directory.resolve("windlass.yaml");
         Files.writeString(file, "http:\n  keys:\n    - " + line + "\n    - " + newLine() + "\n");
-        assertEquals(2, HttpConfig.of(new SettingsReader().file(file).settings()).keys().size());
+        assertEquals(2, http(new SettingsReader().file(file).settings()).keys().size());
         Settings settings =
                 new SettingsReader().environment(Map.of("WINDLASS_HTTP_KEYS", line)).settings();
-        assertEquals(line, HttpConfig.of(settings).keys().get(0).line());
+        assertEquals(line, http(settings).keys().get(0).line());
         assertEquals("http.keys=(set, not shown)", settings.changes());
     }
 
     @Test
     void onlyWithKeysAnyAddressMayBeListenedOn() {
-        assertThrows(SettingsException.class, () -> HttpConfig.of(set("http.host=0.0.0.0")));
-        HttpConfig.of(set("http.host=0.0.0.0", "http.keys=" + newLine()));
+        assertThrows(SettingsException.class, () -> http(set("http.host=0.0.0.0")));
+        http(set("http.host=0.0.0.0", "http.keys=" + newLine()));
     }
 
     @Test
     void anAddressOfIpv6StandsInBracketsWhereItIsPrinted() {
         for (String host : List.of("::1", "[::1]")) {
-            HttpConfig config = HttpConfig.of(set("http.host=" + host));
+            HttpConfig config = http(set("http.host=" + host));
             assertEquals("::1", config.settings().address().host());
             assertEquals("http://[::1]:8080", config.address(8080));
         }
-        assertEquals("http://127.0.0.1:8080", HttpConfig.of(set()).address(8080));
+        assertEquals("http://127.0.0.1:8080", http(set()).address(8080));
     }
 
     @Test
@@ -53,19 +53,17 @@ class HttpConfigTest {
         String message =
                 assertThrows(
                                 SettingsException.class,
-                                () -> HttpConfig.of(set("http.keys=" + newLine() + ",hush")))
+                                () -> http(set("http.keys=" + newLine() + ",hush")))
                         .getMessage();
         assertTrue(message.startsWith("number 2 of http.keys"), message);
         assertFalse(message.contains("hush"));
         String twice = newLine();
-        assertThrows(
-                SettingsException.class,
-                () -> HttpConfig.of(set("http.keys=" + twice + "," + twice)));
+        assertThrows(SettingsException.class, () -> http(set("http.keys=" + twice + "," + twice)));
     }
 
     @Test
     void aCertificateNeedsItsKey() {
-        assertThrows(SettingsException.class, () -> HttpConfig.of(set("http.tls.key=/k.pem")));
+        assertThrows(SettingsException.class, () -> http(set("http.tls.key=/k.pem")));
     }
 
     @Test
@@ -94,5 +92,9 @@ class HttpConfigTest {
                 new PrintStream(bytes, true, StandardCharsets.UTF_8));
         String text = bytes.toString(StandardCharsets.UTF_8);
         return text.substring(text.lastIndexOf(' ')).strip();
+    }
+
+    private static HttpConfig http(Settings settings) {
+        return HttpConfig.of(settings, MemoryBudget.of(settings, Systems.ALL, 4L << 30));
     }
 }

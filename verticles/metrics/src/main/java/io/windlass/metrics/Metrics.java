@@ -8,7 +8,7 @@ import io.vertx.core.WorkerExecutor;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpGate;
-import io.windlass.edge.listener.BodyRoom;
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.api.ApiForwarder;
 import io.windlass.metrics.api.ApiHandler;
 import io.windlass.metrics.api.MetricsHandlers;
@@ -108,7 +108,7 @@ public final class Metrics {
 
     /** The HTTP endpoints of metrics. */
     public List<DescribedHandler> handlers(
-            Callers callers, BodyRoom bodies, NodeAlerts alerts, String version) {
+            Callers callers, MemoryPool bodies, NodeAlerts alerts, String version) {
         HttpGate gate = new HttpGate(callers);
         return new MetricsHandlers(
                         new ApiHandler.Shared(

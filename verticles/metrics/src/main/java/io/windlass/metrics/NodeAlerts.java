@@ -5,9 +5,9 @@ import io.vertx.core.Vertx;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpGate;
-import io.windlass.edge.listener.BodyRoom;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.effect.RoundCall;
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.AlertRounds;
 import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alerting.NotifierSettings;
@@ -74,7 +74,7 @@ public final class NodeAlerts implements Samples {
     }
 
     /** The addresses at which alerts are served. */
-    public List<DescribedHandler> handlers(Callers callers, BodyRoom bodies, String version) {
+    public List<DescribedHandler> handlers(Callers callers, MemoryPool bodies, String version) {
         Workers workers = new Workers(vertx, "alerts-requests");
         return new AlertHandlers(
                         new ApiHandler.Shared("alerts", new HttpGate(callers), bodies, workers),

@@ -37,6 +37,7 @@ import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.partition.PartitionObserver;
 import io.windlass.kernel.ports.Clock;
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.raft.RaftSettings;
 import io.windlass.server.it.harness.Client;
@@ -111,7 +112,12 @@ final class JoinedNode implements AutoCloseable {
         HttpSettings settings = HttpSettings.of("127.0.0.1", 0);
         OpenConnections all = new OpenConnections();
         Callers callers = new Callers(List.of(), () -> Quota.UNLIMITED);
-        SharedHttp shared = SharedHttp.of(registry, callers, settings.sizes().bodies(), all);
+        SharedHttp shared =
+                SharedHttp.of(
+                        registry,
+                        callers,
+                        new MemoryPool("requests", settings.sizes().bodies()),
+                        all);
         http = new HttpVerticle(settings, FEATURES, service, new Ready(), shared);
         binary =
                 new BinaryVerticle(
@@ -125,7 +131,11 @@ final class JoinedNode implements AutoCloseable {
                         FEATURES,
                         service,
                         SharedBinary.of(
-                                registry, callers, all, shared.bodies(), ReplyRoom.ofHeap()));
+                                registry,
+                                callers,
+                                all,
+                                shared.bodies(),
+                                ReplyRoom.of(new MemoryPool("replies", 1 << 26))));
         vertx.deployVerticle(http).await();
         vertx.deployVerticle(binary).await();
     }

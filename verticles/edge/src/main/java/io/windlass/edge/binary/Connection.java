@@ -109,7 +109,7 @@ final class Connection implements Session.Line, ClientPort.Client {
     /** Adjusts the memory reservation to the size of the partial frame. */
     private void adjustReservation() {
         int more = splitter.heldBytes() - room;
-        if (more > 0 && !shared.room().take(more)) {
+        if (more > 0 && !shared.room().tryAcquire(more)) {
             end(
                     new Breach(
                             ProtocolError.NO_ROOM,
@@ -117,7 +117,7 @@ final class Connection implements Session.Line, ClientPort.Client {
             return;
         }
         if (more < 0) {
-            shared.room().giveBack(-more);
+            shared.room().release(-more);
         }
         room += more;
     }

@@ -3,9 +3,9 @@ package io.windlass.edge.binary;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.windlass.edge.access.Callers;
-import io.windlass.edge.listener.BodyRoom;
 import io.windlass.edge.listener.OpenConnections;
 import io.windlass.edge.listener.ReplyRoom;
+import io.windlass.kernel.ports.MemoryPool;
 import java.util.Optional;
 
 /**
@@ -22,7 +22,7 @@ public record SharedBinary(
         BinaryMeters meters,
         Callers callers,
         OpenConnections connections,
-        BodyRoom room,
+        MemoryPool room,
         ReplyRoom replies,
         Optional<LeaderMap> leaders) {
 
@@ -35,7 +35,7 @@ public record SharedBinary(
             MeterRegistry registry,
             Callers callers,
             OpenConnections all,
-            BodyRoom room,
+            MemoryPool room,
             ReplyRoom replies) {
         OpenConnections connections = all.part();
         Gauge.builder("windlass.binary.connections", connections, OpenConnections::count)

@@ -3,7 +3,6 @@ package io.windlass.edge.kafkawire;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.windlass.edge.access.Callers;
-import io.windlass.edge.listener.BodyRoom;
 import io.windlass.edge.listener.ClientPort;
 import io.windlass.edge.listener.OpenConnections;
 import io.windlass.edge.listener.PlainPort;
@@ -11,6 +10,7 @@ import io.windlass.edge.listener.PortVerticle;
 import io.windlass.edge.listener.ReplyRoom;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.RunService;
+import io.windlass.kernel.ports.MemoryPool;
 import java.time.Duration;
 import java.util.List;
 
@@ -26,7 +26,7 @@ import java.util.List;
 public record SharedWire(
         Callers callers,
         OpenConnections connections,
-        BodyRoom room,
+        MemoryPool room,
         ReplyRoom replies,
         WireNodes nodes) {
     /**
@@ -38,7 +38,7 @@ public record SharedWire(
             MeterRegistry registry,
             Callers callers,
             OpenConnections all,
-            BodyRoom room,
+            MemoryPool room,
             ReplyRoom replies,
             WireNodes nodes) {
         OpenConnections connections = all.part();

@@ -71,7 +71,7 @@ final class WireConnection implements ClientPort.Client {
     public void closed() {
         hasEnded = true;
         unread.end();
-        shared.room().giveBack(room);
+        shared.room().release(room);
         room = 0;
         flow();
     }
@@ -120,7 +120,7 @@ final class WireConnection implements ClientPort.Client {
     private void keepRoom() throws FrameBuffer.BrokenException {
         int more = frames.heldBytes() - room;
         if (more > 0) {
-            if (!shared.room().take(more)) {
+            if (!shared.room().tryAcquire(more)) {
                 throw new FrameBuffer.BrokenException("too many large requests at a time");
             }
             room += more;
@@ -129,7 +129,7 @@ final class WireConnection implements ClientPort.Client {
 
     /** Answers a bare SASL token with an empty one; the protocol has no error but a close. */
     private void logIn(ByteBuffer token) {
-        shared.room().giveBack(room);
+        shared.room().release(room);
         room = 0;
         if (SaslApis.authenticate(session, MemberApis.bytes(token))) {
             send(ByteBuffer.allocate(0));
@@ -146,7 +146,7 @@ final class WireConnection implements ClientPort.Client {
                         session,
                         frame,
                         answer -> {
-                            shared.room().giveBack(held);
+                            shared.room().release(held);
                             answer.ifPresent(this::send);
                             calls.answered();
                             flow();

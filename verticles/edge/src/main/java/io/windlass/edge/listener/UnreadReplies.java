@@ -29,7 +29,7 @@ public final class UnreadReplies {
             readNanos = nowNanos;
         }
         bytes += more;
-        room.add(more);
+        room.pool().acquire(more);
     }
 
     /** Records that {@code less} bytes were written to the socket. */
@@ -37,7 +37,7 @@ public final class UnreadReplies {
         if (!hasEnded) {
             readNanos = nowNanos;
             bytes -= less;
-            room.add(-less);
+            room.pool().release(less);
         }
     }
 
@@ -45,13 +45,14 @@ public final class UnreadReplies {
     public void end() {
         if (!hasEnded) {
             hasEnded = true;
-            room.add(-bytes);
+            room.pool().release(bytes);
         }
     }
 
     /** Whether serving must pause until the client reads some replies. */
     public boolean isFull() {
-        return bytes > GUARANTEED_BYTES && (bytes > room.connectionBytesMax() || room.isFull());
+        return bytes > GUARANTEED_BYTES
+                && (bytes > room.connectionBytesMax() || room.pool().free() <= 0);
     }
 
     /**

@@ -70,7 +70,7 @@ final class RespConnection implements RespSession.Line, ClientPort.Client {
         hasEnded = true;
         session.end();
         unread.end();
-        shared.room().giveBack(room);
+        shared.room().release(room);
         room = 0;
     }
 
@@ -106,12 +106,12 @@ final class RespConnection implements RespSession.Line, ClientPort.Client {
     /** Adjusts the memory reservation to the partial request and the open transaction. */
     private void adjustReservation() throws RespParser.BrokenException {
         int more = parser.heldBytes() + session.transactionBytes() - room;
-        if (more > 0 && !shared.room().take(more)) {
+        if (more > 0 && !shared.room().tryAcquire(more)) {
             throw new RespParser.BrokenException(
                     "no memory left for incomplete requests: try again later");
         }
         if (more < 0) {
-            shared.room().giveBack(-more);
+            shared.room().release(-more);
         }
         room += more;
     }

@@ -3,13 +3,13 @@ package io.windlass.edge.resp;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.windlass.edge.access.Callers;
-import io.windlass.edge.listener.BodyRoom;
 import io.windlass.edge.listener.ClientPort;
 import io.windlass.edge.listener.OpenConnections;
 import io.windlass.edge.listener.PortVerticle;
 import io.windlass.edge.listener.ReplyRoom;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.RunService;
+import io.windlass.kernel.ports.MemoryPool;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ public record SharedResp(
         RespMeters meters,
         Callers callers,
         OpenConnections connections,
-        BodyRoom room,
+        MemoryPool room,
         ReplyRoom replies) {
     /**
      * Creates the state and registers its meters.
@@ -38,7 +38,7 @@ public record SharedResp(
             MeterRegistry registry,
             Callers callers,
             OpenConnections all,
-            BodyRoom room,
+            MemoryPool room,
             ReplyRoom replies) {
         OpenConnections connections = all.part();
         Gauge.builder("windlass.resp.connections", connections, OpenConnections::count)

@@ -13,11 +13,11 @@ import io.windlass.edge.access.KeySecret;
 import io.windlass.edge.access.Quota;
 import io.windlass.edge.access.TokenBucket;
 import io.windlass.edge.listener.Address;
-import io.windlass.edge.listener.BodyRoom;
 import io.windlass.edge.listener.ConnectionBounds;
 import io.windlass.edge.listener.OpenConnections;
 import io.windlass.edge.listener.ReplyRoom;
 import io.windlass.edge.listener.TlsFiles;
+import io.windlass.kernel.ports.MemoryPool;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -37,8 +37,8 @@ final class BinaryFixture implements AutoCloseable {
     final EchoService service = new EchoService();
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final OpenConnections connections = new OpenConnections();
-    private final ReplyRoom replies = new ReplyRoom(1 << 24, 1 << 20);
-    final BodyRoom room = new BodyRoom(ROOM_BYTES);
+    private final ReplyRoom replies = new ReplyRoom(new MemoryPool("replies", 1 << 24), 1 << 20);
+    final MemoryPool room = new MemoryPool("requests", ROOM_BYTES);
     final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final BinaryVerticle verticle;
 

@@ -122,22 +122,22 @@ class BinaryLimitsTest {
                         7,
                         BinaryFixture.commands(BinarySettings.ITEMS_MAX));
         try (BinaryFixture server = fixture(BinaryFixture.PATIENT)) {
-            server.room.take(BinaryFixture.ROOM_BYTES - half / 2);
+            server.room.tryAcquire(BinaryFixture.ROOM_BYTES - half / 2);
             try (BinaryClient client = server.greeted()) {
                 client.send(Arrays.copyOf(frame, half));
                 assertEquals(ProtocolError.NO_ROOM.number(), client.next().error());
             }
-            server.room.giveBack(BinaryFixture.ROOM_BYTES - half / 2);
+            server.room.release(BinaryFixture.ROOM_BYTES - half / 2);
             try (BinaryClient client = server.greeted()) {
                 client.send(Arrays.copyOf(frame, half));
-                Await.until(() -> server.room.taken() >= half);
+                Await.until(() -> server.room.used() >= half);
                 client.send(Arrays.copyOfRange(frame, half, frame.length));
                 assertEquals(BinarySettings.ITEMS_MAX, client.next().items());
-                Await.until(() -> server.room.taken() == 0);
+                Await.until(() -> server.room.used() == 0);
                 client.send(Arrays.copyOf(frame, half));
-                Await.until(() -> server.room.taken() > 0);
+                Await.until(() -> server.room.used() > 0);
             }
-            Await.until(() -> server.room.taken() == 0);
+            Await.until(() -> server.room.used() == 0);
         }
     }
 

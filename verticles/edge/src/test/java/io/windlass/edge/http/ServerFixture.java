@@ -21,6 +21,7 @@ import io.windlass.edge.listener.OpenConnections;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.ports.MemoryPool;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +46,12 @@ public final class ServerFixture implements AutoCloseable {
 
     public ServerFixture(HttpSettings settings, Callers callers) {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        shared = SharedHttp.of(registry, callers, settings.sizes().bodies(), new OpenConnections());
+        shared =
+                SharedHttp.of(
+                        registry,
+                        callers,
+                        new MemoryPool("requests", settings.sizes().bodies()),
+                        new OpenConnections());
         verticle = new HttpVerticle(settings, List.of(feature), service, status, shared);
         vertx.deployVerticle(verticle).await();
         log.start();
@@ -118,7 +124,7 @@ public final class ServerFixture implements AutoCloseable {
 
     /** The memory that bodies have taken. */
     long bodyBytes() {
-        return shared.bodies().taken();
+        return shared.bodies().used();
     }
 
     int port() {

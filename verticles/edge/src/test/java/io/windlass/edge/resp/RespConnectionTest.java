@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.Quota;
-import io.windlass.edge.listener.BodyRoom;
 import io.windlass.edge.listener.OpenConnections;
 import io.windlass.edge.listener.ReplyRoom;
+import io.windlass.kernel.ports.MemoryPool;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -29,13 +29,13 @@ class RespConnectionTest {
 
     private final HeldRuns runs = new HeldRuns();
     private final HeldSocket client = new HeldSocket();
-    private final ReplyRoom room = new ReplyRoom(1 << 20, UNREAD_MAX);
+    private final ReplyRoom room = new ReplyRoom(new MemoryPool("replies", 1 << 20), UNREAD_MAX);
     private final SharedResp shared =
             SharedResp.of(
                     new SimpleMeterRegistry(),
                     new Callers(List.of(), () -> Quota.UNLIMITED),
                     new OpenConnections(),
-                    new BodyRoom(1 << 20),
+                    new MemoryPool("requests", 1 << 20),
                     room);
 
     @Test
@@ -80,7 +80,7 @@ class RespConnectionTest {
         client.stopReading();
         client.come("NOTE a\r\n".repeat(2 * RUNS_UNREAD * RUN));
         serve(0);
-        assertTrue(room.taken() > UNREAD_MAX);
+        assertTrue(room.pool().used() > UNREAD_MAX);
         // when
         connection.look(System.nanoTime());
         assertFalse(client.isCut());
@@ -88,7 +88,7 @@ class RespConnectionTest {
         // then
         assertTrue(client.isCut());
         connection.closed();
-        assertEquals(0, room.taken());
+        assertEquals(0, room.pool().used());
     }
 
     private RespConnection open() {

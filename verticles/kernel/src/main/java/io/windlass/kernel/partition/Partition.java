@@ -121,7 +121,7 @@ public final class Partition implements Consensus.Listener {
         long now = world.clock().monotonicNanos();
         WaitingCommand<S> one =
                 new WaitingCommand<>(hosts.of(feature), command, callbacks.safe(onReply), now);
-        takeIn(one, upkeep.room().refusal(command.isOpening()));
+        takeIn(one, upkeep.room().refusal(command.isOpening(), command.isFreeing()));
     }
 
     /**
@@ -135,7 +135,7 @@ public final class Partition implements Consensus.Listener {
         long now = world.clock().monotonicNanos();
         PackedRun<S> run =
                 new PackedRun<>(hosts.of(feature), packed, places, callbacks, onDone, now);
-        takeIn(run, upkeep.room().refusal(false));
+        takeIn(run, upkeep.room().refusal(false, false));
     }
 
     /** Decides queued commands while more frames may be in flight. */

@@ -43,7 +43,7 @@ final class SpaceGuard {
         observer.memory(tableBytes);
         tables.count(observer::rows);
         boolean wasShort = isShort;
-        isShort = refusal(true).isPresent() && onDisk;
+        isShort = refusal(true, false).isPresent() && onDisk;
         if (isShort != wasShort) {
             observer.memoryShort(isShort);
         }
@@ -76,9 +76,12 @@ final class SpaceGuard {
     /**
      * The reason why a command cannot be admitted, empty if it can; see {@code Command.isOpening}.
      */
-    Optional<String> refusal(boolean isOpening) {
+    Optional<String> refusal(boolean isOpening, boolean isFreeing) {
         if (!onDisk) {
             return Optional.of(DISK_FULL);
+        }
+        if (isFreeing) {
+            return Optional.empty();
         }
         if (isFull() && !isSealing) {
             return Optional.of(

@@ -19,6 +19,16 @@ public interface Command<S> {
         return false;
     }
 
+    /**
+     * Whether the command frees memory or disk space, or winds up something that is under way: a
+     * delete, a shorter retention, a poll, an acknowledgement, a cancellation, a refund, an expiry.
+     * Such commands are admitted when the memory or the disk budget refuses all others, so a client
+     * must not be able to grow the tables without bound by repeating one.
+     */
+    default boolean isFreeing() {
+        return false;
+    }
+
     /** The approximate memory use while the command is queued, in bytes. */
     default int bytes() {
         return 512;

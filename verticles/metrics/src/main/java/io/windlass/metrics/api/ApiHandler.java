@@ -11,10 +11,10 @@ import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.http.openapi.DescribedPath;
-import io.windlass.edge.listener.BodyRoom;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Permission;
+import io.windlass.kernel.ports.MemoryPool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -38,7 +38,7 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
      * @param system their name in grants
      * @param bodies the memory for bodies
      */
-    public record Shared(String system, HttpGate gate, BodyRoom bodies, Workers workers) {}
+    public record Shared(String system, HttpGate gate, MemoryPool bodies, Workers workers) {}
 
     /** Answers requests, on a worker. */
     interface Call {

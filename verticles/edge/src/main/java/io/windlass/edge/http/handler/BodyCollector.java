@@ -112,7 +112,7 @@ public final class BodyCollector implements Handler<Buffer> {
     private boolean tryReserve() {
         long announced = announcedBytes(request);
         int bytes = announced > 0 ? (int) announced : limit.bytesMax();
-        if (!limit.room().take(bytes)) {
+        if (!limit.room().tryAcquire(bytes)) {
             refuse(
                     Problem.of(
                             new Unavailable(
@@ -131,7 +131,7 @@ public final class BodyCollector implements Handler<Buffer> {
 
     private void releaseReservation() {
         if (reservedBytes > 0) {
-            limit.room().giveBack(reservedBytes);
+            limit.room().release(reservedBytes);
             reservedBytes = 0;
         }
     }

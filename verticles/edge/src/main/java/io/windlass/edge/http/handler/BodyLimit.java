@@ -1,6 +1,6 @@
 package io.windlass.edge.http.handler;
 
-import io.windlass.edge.listener.BodyRoom;
+import io.windlass.kernel.ports.MemoryPool;
 
 /**
  * The limits of a request body.
@@ -8,11 +8,11 @@ import io.windlass.edge.listener.BodyRoom;
  * @param bytesMax its maximum size
  * @param room the memory budget shared by all bodies
  */
-public record BodyLimit(int bytesMax, BodyRoom room) {
+public record BodyLimit(int bytesMax, MemoryPool room) {
     private static final int NO_BODY = -1;
 
     /** For requests without a body. */
-    public static final BodyLimit NONE = new BodyLimit(NO_BODY, new BodyRoom(0));
+    public static final BodyLimit NONE = new BodyLimit(NO_BODY, new MemoryPool("requests", 0));
 
     boolean isNone() {
         return bytesMax == NO_BODY;

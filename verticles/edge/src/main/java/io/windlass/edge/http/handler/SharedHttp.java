@@ -3,8 +3,8 @@ package io.windlass.edge.http.handler;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.windlass.edge.access.Callers;
-import io.windlass.edge.listener.BodyRoom;
 import io.windlass.edge.listener.OpenConnections;
+import io.windlass.kernel.ports.MemoryPool;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,26 +23,25 @@ public record SharedHttp(
         HttpMeters meters,
         Callers callers,
         OpenConnections connections,
-        BodyRoom bodies,
+        MemoryPool bodies,
         List<DescribedHandler> more) {
 
     /**
      * Creates the state and registers its meters.
      *
-     * @param bodyBytesMax the total limit for all multi-chunk bodies
+     * @param bodies the memory for all multi-chunk bodies
      * @param all the connection count of all ports
      */
     public static SharedHttp of(
             PrometheusMeterRegistry registry,
             Callers callers,
-            int bodyBytesMax,
+            MemoryPool bodies,
             OpenConnections all) {
         OpenConnections connections = all.part();
         Gauge.builder("windlass.http.connections", connections, OpenConnections::count)
                 .description("Open connections of the HTTP port")
                 .register(registry);
-        BodyRoom bodies = new BodyRoom(bodyBytesMax);
-        Gauge.builder("windlass.http.body.bytes", bodies, BodyRoom::taken)
+        Gauge.builder("windlass.http.body.bytes", bodies, MemoryPool::used)
                 .description("Memory that buffers incomplete request bodies and frames")
                 .register(registry);
         return new SharedHttp(

@@ -78,7 +78,7 @@ final class PageUpload<S> {
             return;
         }
         int more = (int) Math.max(0, parts.memoryBytes() - reservedBytes);
-        if (!handler.body().room().take(more)) {
+        if (!handler.body().room().tryAcquire(more)) {
             refuse(
                     Problem.of(
                             new Unavailable(
@@ -154,7 +154,7 @@ final class PageUpload<S> {
 
     private void end() {
         isAnswered = true;
-        handler.body().room().giveBack(reservedBytes);
+        handler.body().room().release(reservedBytes);
         reservedBytes = 0;
     }
 }

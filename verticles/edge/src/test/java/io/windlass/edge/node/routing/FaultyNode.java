@@ -35,6 +35,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.partition.PartitionObserver;
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.raft.RaftSettings;
 import java.io.IOException;
@@ -86,9 +87,14 @@ final class FaultyNode implements AutoCloseable {
         OpenConnections all = new OpenConnections();
         io.windlass.edge.access.Callers callers =
                 new io.windlass.edge.access.Callers(List.of(), () -> Quota.UNLIMITED);
-        SharedHttp shared = SharedHttp.of(registry, callers, settings.sizes().bodies(), all);
+        SharedHttp shared =
+                SharedHttp.of(
+                        registry,
+                        callers,
+                        new MemoryPool("requests", settings.sizes().bodies()),
+                        all);
         http = new HttpVerticle(settings, FEATURES, service, ready, shared);
-        ReplyRoom replies = ReplyRoom.ofHeap();
+        ReplyRoom replies = ReplyRoom.of(new MemoryPool("replies", 1 << 26));
         binary =
                 new BinaryVerticle(
                         new BinarySettings(
