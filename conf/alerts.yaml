@@ -128,6 +128,14 @@ groups:
           summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} refuses writes: its disk is full"
           description: "Free space on the disk of the data directory; writes resume automatically."
 
+      - alert: WindlassRefusingWrites
+        expr: windlass_refusing_writes == 1
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "The system {{ $labels.system }} on {{ $labels.instance }} refuses writes for lack of {{ $labels.resource }}"
+          description: "GET /health/ready on the node says what to do. Deletes are admitted, and writes resume automatically."
+
       - alert: WindlassDiskFullSoon
         expr: >
           disk_free_bytes{job="windlass"} < 0.05 * disk_total_bytes
@@ -140,12 +148,12 @@ groups:
           description: "The log of events is kept for ever: give the data directory a larger disk."
 
       - alert: WindlassTableMemoryNearlyFull
-        expr: windlass_table_bytes > 0.7 * windlass_table_limit_bytes
+        expr: windlass_table_bytes > 0.6 * windlass_table_limit_bytes
         for: 10m
         labels: {severity: ticket}
         annotations:
           summary: "The tables of partition {{ $labels.partition }} on {{ $labels.instance }} fill {{ $value | humanize1024 }}B"
-          description: "At three quarters of the limit nothing new can be created. Raise memory.tables and the heap."
+          description: "From two thirds of the limit on, new things are refused. Raise the heap, or the part in memory.parts."
 
       - alert: WindlassHeapNearlyFull
         expr: jvm_gc_overhead{job="windlass"} > 0.2

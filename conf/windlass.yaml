@@ -105,6 +105,10 @@ directory:          # a Hazelcast map of leaders, for when the local replica doe
 data:
   dir: ./data       # the data directory, which one process locks
 
+disk:
+  reserve:
+    bytes: 0        # free space that only money may use; 0: a twentieth of the disk, 12 MiB to 1 GiB
+
 groups:
   money:
     partitions: 1   # for wallet, payments and hotels; fixed at the first start

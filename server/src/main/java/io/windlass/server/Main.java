@@ -7,6 +7,7 @@ import io.windlass.server.config.FileLimit;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.HttpConfig;
 import io.windlass.server.config.NodeConfig;
+import io.windlass.server.config.Systems;
 import io.windlass.server.process.Hangup;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
@@ -53,12 +54,22 @@ public final class Main {
 
     private static void run(Supplier<Settings> reader) throws IOException {
         Settings settings = reader.get();
-        FileDisk disk = disk(Path.of(settings.text(Setting.DATA_DIR)));
+        FileDisk disk =
+                disk(
+                        Path.of(settings.text(Setting.DATA_DIR)),
+                        settings.count(Setting.DISK_RESERVE_BYTES));
         NodeConfig config = NodeConfig.of(settings, new GroupCounts(disk));
         LOG.info("starting; settings: {}", settings.changes());
         LOG.info("limits: {}", JsonWriter.write(config.allLimits()));
         warnOfFewFiles(settings, config);
-        if (config.payments().hasSandbox() && !config.http().keys().isEmpty()) {
+        if (config.memory().limit() > config.memory().heapBytes()) {
+            LOG.warn(
+                    "the limits of memory add up to more than the heap: lower memory.tables,"
+                            + " or raise the heap");
+        }
+        if (config.systems().has(Systems.Name.PAYMENTS)
+                && config.payments().hasSandbox()
+                && !config.http().keys().isEmpty()) {
             LOG.warn("the payment sandbox is on, so test cards pay: set psp to stripe or none");
         }
         Node node = new Node(config, disk, Features::with, lastLine -> end(FAILED, lastLine));
@@ -79,9 +90,9 @@ public final class Main {
         }
     }
 
-    private static FileDisk disk(Path directory) throws IOException {
+    private static FileDisk disk(Path directory, long reserveBytes) throws IOException {
         try {
-            return FileDisk.open(directory);
+            return FileDisk.open(directory, FileDisk.FILL_BYTES_PER_SECOND, reserveBytes);
         } catch (FileSystemException e) {
             String reason = e.getReason() == null ? "permission denied" : e.getReason();
             throw new IOException(
@@ -96,7 +107,12 @@ public final class Main {
 
     private static void warnOfFewFiles(Settings settings, NodeConfig config) {
         int connections = config.http().settings().sizes().connections();
-        if (connections < settings.count(Setting.HTTP_CONNECTIONS)) {
+        if (connections == config.memory().connections()
+                && connections < settings.count(Setting.HTTP_CONNECTIONS)) {
+            LOG.info(
+                    "takes {} connections: more need a larger heap, or http.connections",
+                    connections);
+        } else if (connections < settings.count(Setting.HTTP_CONNECTIONS)) {
             LOG.warn(
                     "takes {} connections instead of http.connections={}: the process may open only"
                             + " {} files. Raise that with ulimit -n, or LimitNOFILE of systemd",

@@ -16,6 +16,7 @@ import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.meters.ProcessMeters;
 import io.windlass.server.partitions.DataGuard;
@@ -80,7 +81,9 @@ final class Node {
                 config.peers()
                         .network(config.groups().counts())
                         .map(settings -> new PeerNetwork(vertx, settings, registry));
-        this.live = new LiveLocations(config, vertx, engines, this::link, disk.root());
+        this.live =
+                new LiveLocations(
+                        config, vertx, engines, this::link, disk.root(), this::trailBytes);
         this.features = features(maker);
         this.machine =
                 NodeResources.real(
@@ -89,18 +92,7 @@ final class Node {
                         this::link,
                         HazelcastDirectory.start(config.peers().directory(), registry),
                         engines::sinks);
-        this.partitions =
-                new NodePartitions(
-                        new GroupCounts(disk),
-                        new Replicas(
-                                config,
-                                vertx,
-                                machine,
-                                features,
-                                service,
-                                registry,
-                                name -> peers.map(others -> others.isReachable(name)).orElse(false),
-                                onDiskFailure));
+        this.partitions = partitions(onDiskFailure);
         this.data =
                 new DataGuard(
                         vertx,
@@ -131,6 +123,20 @@ final class Node {
         return engines.queue().behind(maker.with(engines.sets(), live.friends(), payments));
     }
 
+    private NodePartitions partitions(Consumer<String> onDiskFailure) {
+        return new NodePartitions(
+                new GroupCounts(disk),
+                new Replicas(
+                        config,
+                        vertx,
+                        machine,
+                        features,
+                        service,
+                        registry,
+                        name -> peers.map(others -> others.isReachable(name)).orElse(false),
+                        onDiskFailure));
+    }
+
     private NodePorts ports() {
         Leaders leaders = Leaders.of(config, partitions);
         QueueNodes nodes = QueueNodes.of(config, partitions, peers);
@@ -143,9 +149,19 @@ final class Node {
      */
     Future<Integer> start() {
         Upgrade upgrade = new Upgrade(peers, service);
+        NodeBudget budget =
+                new NodeBudget(config, disk.budget(), features, partitions, Optional::empty);
+        budget.register(registry);
         NodeInfo info =
                 new NodeInfo(
-                        config, service, partitions, data, upgrade, registry, access.callers());
+                        config,
+                        service,
+                        partitions,
+                        data,
+                        upgrade,
+                        registry,
+                        access.callers(),
+                        budget);
         return measureLoops()
                 .compose(done -> access.start())
                 .compose(done -> data.begin())
@@ -170,6 +186,15 @@ final class Node {
 
     private NodeMetrics metrics(OutboundWiring out) {
         return new NodeMetrics(config, vertx, registry, out, disk.root(), this::link, partitions);
+    }
+
+    /** Also called while the node is wired, before it has partitions. */
+    private boolean hasDiskRoom() {
+        return partitions == null || NodeBudget.hasDiskRoom(partitions);
+    }
+
+    private long trailBytes() {
+        return hasDiskRoom() ? config.memory().pool(MemoryPart.COMMANDS).limit() / 4 : 0;
     }
 
     private ReplicaLink link(int number) {

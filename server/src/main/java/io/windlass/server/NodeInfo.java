@@ -32,6 +32,7 @@ final class NodeInfo implements NodeStatus {
     private final NodePartitions partitions;
     private final DataGuard data;
     private final Upgrade upgrade;
+    private final NodeBudget budget;
     private final List<Asset> console = Console.assets();
     private final LiveFigures figures;
     private volatile int binaryPort;
@@ -43,7 +44,9 @@ final class NodeInfo implements NodeStatus {
             DataGuard data,
             Upgrade upgrade,
             MeterRegistry registry,
-            Callers callers) {
+            Callers callers,
+            NodeBudget budget) {
+        this.budget = budget;
         this.partitions = partitions;
         this.data = data;
         this.nodeId = config.peers().node();
@@ -78,6 +81,7 @@ final class NodeInfo implements NodeStatus {
             out.list("partitions", standings);
             out.object("limits", limits);
             out.object("usage", this::usage);
+            budget.write(out);
         };
     }
 
@@ -123,6 +127,16 @@ final class NodeInfo implements NodeStatus {
                 .filter(ReplicaStatus::isInTrouble)
                 .findFirst()
                 .map(standing -> new Unavailable(Reason.NO_LEADER, standing.trouble()));
+    }
+
+    @Override
+    public List<String> systems() {
+        return budget.config().systems().words();
+    }
+
+    @Override
+    public List<RefusedWrites> refusedWrites() {
+        return budget.refused();
     }
 
     @Override

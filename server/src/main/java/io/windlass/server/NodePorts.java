@@ -19,7 +19,6 @@ import io.windlass.edge.node.routing.NodeService;
 import io.windlass.edge.resp.RespSettings;
 import io.windlass.edge.resp.SharedResp;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.partitions.QueueNodes;
@@ -39,6 +38,9 @@ final class NodePorts {
     private final QueuePort queue;
     private final ReplyRoom replies;
 
+    /** Leaves a quarter to the binary port, which serves the wallet. */
+    private final ReplyRoom otherReplies;
+
     NodePorts(
             NodeConfig config,
             Vertx vertx,
@@ -50,13 +52,20 @@ final class NodePorts {
             NodeMetrics metrics) {
         this.config = config;
         this.replies = ReplyRoom.of(config.memory().pool(MemoryPart.REPLIES));
+        this.otherReplies =
+                new ReplyRoom(
+                        replies.pool().share(replies.pool().limit() / 4 * 3),
+                        replies.connectionBytesMax());
         this.servers = new PortServers(vertx, config.loops().http());
-        this.features = features;
+        this.features =
+                features.stream()
+                        .filter(one -> config.systems().serves(one.access().system()))
+                        .toList();
         this.service = service;
         this.leaders = leaders;
         this.registry = registry;
         this.metrics = metrics;
-        this.queue = new QueuePort(config.queue().wire(), features, service, servers, nodes);
+        this.queue = new QueuePort(config.queue().wire(), this.features, service, servers, nodes);
         InternalErrors.register(registry);
         SlowClients.register(registry);
         replies.register(registry);
@@ -66,12 +75,12 @@ final class NodePorts {
     Future<Integer> deploy(NodeInfo info, NodeAccess access) {
         NodeMeters.register(registry, config, info);
         HttpSettings http = config.http().settings();
-        OpenConnections all = new OpenConnections();
-        MemoryPool bodies = config.memory().pool(MemoryPart.REQUESTS);
+        OpenConnections all = new OpenConnections(config.memory().pool(MemoryPart.CONNECTIONS));
+        var bodies = config.memory().pool(MemoryPart.REQUESTS);
         SharedHttp shared = SharedHttp.of(registry, access.callers(), bodies, all);
         SharedHttp open = metrics.serve(shared, info.version());
         SharedBinary alone =
-                SharedBinary.of(registry, shared.callers(), all, shared.bodies(), replies);
+                SharedBinary.of(registry, shared.callers(), all, shared.allBodies(), replies);
         SharedBinary sharedBinary = config.peers().nodes().isEmpty() ? alone : alone.with(leaders);
         BinarySettings binary = config.binary().settings();
         return servers.deploy(
@@ -81,7 +90,7 @@ final class NodePorts {
                         binary.address())
                 .onSuccess(info::binaryPort)
                 .compose(port -> resp(shared, all))
-                .compose(port -> queue.deploy(registry, shared, all, replies))
+                .compose(port -> queue.deploy(registry, shared, all, otherReplies))
                 .compose(
                         port ->
                                 servers.deploy(
@@ -96,7 +105,8 @@ final class NodePorts {
             return Future.succeededFuture();
         }
         RespSettings settings = config.resp().get();
-        SharedResp shared = SharedResp.of(registry, http.callers(), all, http.bodies(), replies);
+        SharedResp shared =
+                SharedResp.of(registry, http.callers(), all, http.bodies(), otherReplies);
         return servers.deploy(
                 "Redis protocol",
                 () -> shared.server(settings, features, service),

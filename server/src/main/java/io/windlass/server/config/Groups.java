@@ -15,18 +15,20 @@ import org.slf4j.LoggerFactory;
  *
  * @param all the groups, ordered by number, money first
  * @param retention how long their old events are kept
+ * @param systems a group without one that is on is neither created nor opened
  */
-public record Groups(List<PartitionGroup> all, LogRetention retention) {
+public record Groups(List<PartitionGroup> all, LogRetention retention, Systems systems) {
     private static final Logger LOG = LoggerFactory.getLogger(Groups.class);
 
     /** Uses the stored partition counts, and the settings for groups that do not exist yet. */
-    static Groups of(Settings settings, GroupCounts counts) throws IOException {
+    static Groups of(Settings settings, GroupCounts counts, Systems systems) throws IOException {
         List<PartitionGroup> all = new ArrayList<>();
 
         for (GroupKind kind : GroupKind.values()) {
             all.add(group(kind, settings, counts));
         }
-        return new Groups(List.copyOf(all), LogRetention.of(settings, counts.isInherited()));
+        return new Groups(
+                List.copyOf(all), LogRetention.of(settings, counts.isInherited()), systems);
     }
 
     private static PartitionGroup group(GroupKind kind, Settings settings, GroupCounts counts)
@@ -57,7 +59,14 @@ public record Groups(List<PartitionGroup> all, LogRetention retention) {
 
     /** The groups that are founded when they are first needed. */
     public List<PartitionGroup> others() {
-        return all.stream().filter(group -> group.kind() != GroupKind.MONEY).toList();
+        return all.stream()
+                .filter(group -> group.kind() != GroupKind.MONEY)
+                .filter(this::isOn)
+                .toList();
+    }
+
+    private boolean isOn(PartitionGroup group) {
+        return group.kind() == GroupKind.MONEY || systems.uses(group.kind());
     }
 
     public PartitionGroup of(GroupKind kind) {
@@ -66,12 +75,15 @@ public record Groups(List<PartitionGroup> all, LogRetention retention) {
 
     /** The group with the name that features use. */
     public Optional<PartitionGroup> named(String name) {
-        return GroupKind.named(name).map(this::of);
+        return GroupKind.named(name).map(this::of).filter(this::isOn);
     }
 
     /** The group that has the partition with a number. */
     public Optional<PartitionGroup> having(int partition) {
-        return all.stream().filter(group -> group.numbers().contains(partition)).findFirst();
+        return all.stream()
+                .filter(group -> group.numbers().contains(partition))
+                .filter(this::isOn)
+                .findFirst();
     }
 
     /** The partition counts, which must match on all nodes so that ids are routed alike. */

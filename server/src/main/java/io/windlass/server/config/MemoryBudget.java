@@ -1,5 +1,7 @@
 package io.windlass.server.config;
 
+import io.windlass.edge.listener.OpenConnections;
+import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
@@ -9,6 +11,7 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
@@ -25,14 +28,14 @@ public record MemoryBudget(long heapBytes, Map<MemoryPart, MemoryPool> pools) {
     /** The rest of the heap is for the code's own objects, snapshots and the garbage collector. */
     static final int BUDGET_PERCENT = 80;
 
-    /** The heap of an idle connection, rounded up. */
-    static final int CONNECTION_BYTES = 4_096;
-
     /** Two of the largest JSON batches. */
     private static final int REQUESTS_MIN = 8 << 20;
 
     /** The parts without a setting keep this share of the heap, whatever released settings say. */
     private static final int REST_PERCENT_MIN = 10;
+
+    /** With less, a partition could not batch its commands. */
+    private static final int QUEUED_MIN = 1 << 20;
 
     private static final int WHOLE = 100;
     private static final String OTHER_TENANTS = "default";
@@ -49,7 +52,11 @@ public record MemoryBudget(long heapBytes, Map<MemoryPart, MemoryPool> pools) {
         Map<MemoryPart, MemoryPool> pools = new EnumMap<>(MemoryPart.class);
         for (MemoryPart part : MemoryPart.values()) {
             long limit = bytes.getOrDefault(part, rest(bytes, part, systems, heapBytes));
-            pools.put(part, new MemoryPool(part.word(), limit, tenants));
+            pools.put(
+                    part,
+                    settings.list(Setting.MEMORY_TENANTS).isEmpty()
+                            ? new MemoryPool(part.word(), limit)
+                            : new MemoryPool(part.word(), limit, tenants));
         }
         return new MemoryBudget(heapBytes, pools);
     }
@@ -86,7 +93,8 @@ public record MemoryBudget(long heapBytes, Map<MemoryPart, MemoryPool> pools) {
                                         + String.join(", ", words));
                     }
                     bytes.put(
-                            MemoryPart.values()[words.indexOf(word)], heapBytes / WHOLE * percent);
+                            MemoryPart.valueOf(word.toUpperCase(Locale.ROOT)),
+                            heapBytes / WHOLE * percent);
                 });
         return bytes;
     }
@@ -107,7 +115,7 @@ public record MemoryBudget(long heapBytes, Map<MemoryPart, MemoryPool> pools) {
         }
         if (!settings.isDefault(Setting.HTTP_CONNECTIONS)) {
             long connections = HttpConfig.connections(settings);
-            bytes.putIfAbsent(MemoryPart.CONNECTIONS, connections * CONNECTION_BYTES);
+            bytes.putIfAbsent(MemoryPart.CONNECTIONS, connections * OpenConnections.BYTES_EACH);
         }
     }
 
@@ -154,9 +162,20 @@ public record MemoryBudget(long heapBytes, Map<MemoryPart, MemoryPool> pools) {
         return pools.values().stream().mapToLong(MemoryPool::limit).sum();
     }
 
+    /** Narrows {@code usual} to one partition of {@code group}. Money gets half of the commands. */
+    Limits limits(Limits usual, PartitionGroup group, Groups groups) {
+        MemoryPool tables = pool(MemoryPart.tablesOf(group.kind()));
+        MemoryPool commands = pool(MemoryPart.COMMANDS);
+        int others = groups.others().size();
+        int ways = others == 0 ? 1 : group.kind() == GroupKind.MONEY ? 2 : 2 * others;
+        long queued = commands.limit() / ways / group.partitions();
+        return usual.withTables(tables.limit() / group.partitions())
+                .within(new Limits.Budget(tables, commands, Math.max(QUEUED_MIN, queued)));
+    }
+
     /** The number of connections that their part holds. */
-    int connections() {
-        long fitting = pool(MemoryPart.CONNECTIONS).limit() / CONNECTION_BYTES;
+    public int connections() {
+        long fitting = pool(MemoryPart.CONNECTIONS).limit() / OpenConnections.BYTES_EACH;
         return (int) Math.min(Integer.MAX_VALUE, Math.max(1, fitting));
     }
 }

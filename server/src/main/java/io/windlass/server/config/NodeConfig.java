@@ -69,9 +69,9 @@ public record NodeConfig(
     private static final int IDS_SEALED_MAX = 1 << 26;
 
     public static NodeConfig of(Settings settings, GroupCounts counts) throws IOException {
-        Groups groups = Groups.of(settings, counts);
-        int partitions = groups.money().partitions();
         Systems systems = Systems.of(settings);
+        Groups groups = Groups.of(settings, counts, systems);
+        int partitions = groups.money().partitions();
         MemoryBudget memory = MemoryBudget.of(settings, systems, Runtime.getRuntime().maxMemory());
         HttpConfig http = HttpConfig.of(settings, memory);
         int loops = settings.number(Setting.HTTP_LOOPS, 0, 64);
@@ -90,12 +90,16 @@ public record NodeConfig(
                 PeerConfig.of(settings),
                 http,
                 BinaryConfig.of(settings, http.settings()),
-                resp(settings, http.settings()),
-                QueueConfig.of(settings, queue(settings, http.settings())),
+                resp(settings, http.settings())
+                        .filter(port -> systems.has(Systems.Name.LEADERBOARDS)),
+                QueueConfig.of(
+                        settings,
+                        queue(settings, http.settings())
+                                .filter(port -> systems.has(Systems.Name.QUEUE))),
                 EnginesConfig.kafka(settings),
                 EnginesConfig.ledger(settings),
                 EnginesConfig.topic(settings, Setting.WALLET_EVENTS_TOPIC),
-                EnginesConfig.redis(settings),
+                EnginesConfig.redis(settings).filter(server -> systems.uses(GroupKind.LIVE)),
                 EventLoops.of(loops, partitions, Runtime.getRuntime().availableProcessors()),
                 groups,
                 segment,
@@ -111,12 +115,18 @@ public record NodeConfig(
 
     private static Optional<RespSettings> resp(Settings settings, HttpSettings http) {
         return address(settings, Setting.RESP_PORT, http)
-                .map(one -> new RespSettings(one, http.tls(), http.sizes().bounds()));
+                .map(
+                        one ->
+                                new RespSettings(
+                                        one, http.tls(), http.sizes().bounds().leavingReserve()));
     }
 
     private static Optional<WireSettings> queue(Settings settings, HttpSettings http) {
         return address(settings, Setting.QUEUE_PORT, http)
-                .map(one -> new WireSettings(one, http.tls(), http.sizes().bounds()));
+                .map(
+                        one ->
+                                new WireSettings(
+                                        one, http.tls(), http.sizes().bounds().leavingReserve()));
     }
 
     /** The address of a port that is off unless it is set. */
@@ -140,7 +150,13 @@ public record NodeConfig(
     /** All bounds of the node. */
     public NodeLimits allLimits() {
         int eventBytes = PartitionFiles.log(1, segmentBytes).eventBytesMax();
-        return new NodeLimits(http, binary, limits, money().partitions(), eventBytes, memory);
+        return new NodeLimits(
+                http,
+                binary,
+                memory.limits(limits, money(), groups),
+                money().partitions(),
+                eventBytes,
+                memory);
     }
 
     /** The group that every node has. */
@@ -153,9 +169,8 @@ public record NodeConfig(
             PartitionGroup group, int number, List<Feature<?>> features) {
         LogSettings log = PartitionFiles.log(number, segmentBytes);
         RaftSettings raft = new RaftSettings(peers.node(), peers.names(), log, SNAPSHOT_INTERVAL);
-        long tables = memory.pool(MemoryPart.tablesOf(group.kind())).limit();
         Limits own =
-                limits.withTables(tables / group.partitions())
+                memory.limits(limits, group, groups)
                         .keeping(keptNanos(group.kind()))
                         .caring(groups.retention().care(group.kind()));
         return new PartitionSettings(group.name(), features, raft, own);

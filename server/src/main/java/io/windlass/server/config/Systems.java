@@ -40,6 +40,11 @@ public record Systems(Set<Name> on) {
             return name().toLowerCase(Locale.ROOT);
         }
 
+        /** Whether grants name this system by {@code other}. */
+        public boolean isNamed(String other) {
+            return of(other).equals(Optional.of(this));
+        }
+
         /** The system with this word, in the singular or the plural. Alerts are part of metrics. */
         static Optional<Name> of(String word) {
             String stem = stem(word);

@@ -6,6 +6,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.routing.NodeService;
+import io.windlass.kernel.partition.Headroom;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
@@ -286,6 +287,14 @@ public final class NodePartitions {
 
     /** Whether a partition refuses writes because its tables have no memory left. Any thread. */
     public boolean isMemoryShort() {
-        return replicas.stream().anyMatch(replica -> replica.watch().isMemoryShort());
+        return replicas.stream().anyMatch(replica -> replica.watch().headroom().isMemoryShort());
+    }
+
+    /** The room of each replica in the group with this name. Any thread. */
+    public List<Headroom> headrooms(String group) {
+        return replicas.stream()
+                .filter(replica -> replica.partition().settings().group().equals(group))
+                .map(replica -> replica.watch().headroom())
+                .toList();
     }
 }

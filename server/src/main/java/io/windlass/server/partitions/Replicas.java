@@ -3,6 +3,7 @@ package io.windlass.server.partitions;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.hosting.NodeResources;
+import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.node.hosting.Stalls;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.export.ExportFeature;
@@ -61,13 +62,20 @@ public record Replicas(
     private HostedPartition of(PartitionGroup group, int number, List<Feature<?>> own) {
         PeerConfig peers = config.peers();
         PartitionMeters meters = new PartitionMeters(registry, number, own);
-        meters.watchSpace(config.partition(group, number, own).limits().state().tableBytes());
+        PartitionSettings settings = config.partition(group, number, own);
+        meters.watchSpace(settings.limits().state().tableBytes());
         return new HostedPartition(
                 vertx,
                 machine,
-                config.partition(group, number, own),
+                settings,
                 new Stalls(registry, number),
-                new PartitionWatch(peers.node(), number, service, meters, onDiskFailure),
+                new PartitionWatch(
+                        peers.node(),
+                        number,
+                        service,
+                        meters,
+                        settings.limits().budget().tables(),
+                        onDiskFailure),
                 new PreferredLeader(number, peers.node(), peers.names(), isReachable));
     }
 }

@@ -4,6 +4,7 @@ import io.windlass.kernel.archive.DamagedArchiveException;
 import io.windlass.kernel.log.DamagedLogException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.regex.Pattern;
 
 /**
  * The cause for which a partition stopped.
@@ -11,6 +12,9 @@ import java.io.UncheckedIOException;
  * @param cause what was thrown
  */
 record PartitionFailure(Throwable cause) {
+    private static final Pattern NO_SPACE =
+            Pattern.compile("No space left on device|Disk quota exceeded|the disk is full");
+
     /** Wraps {@code thrown}, unwrapping an {@code UncheckedIOException}. */
     static PartitionFailure of(Throwable thrown) {
         return new PartitionFailure(
@@ -23,7 +27,13 @@ record PartitionFailure(Throwable cause) {
      * partition can start again.
      */
     boolean isOfDisk() {
-        return cause instanceof IOException && !isOutOfFiles();
+        return cause instanceof IOException && !isOutOfFiles() && !isOutOfSpace();
+    }
+
+    /** Whether a write found no free block, which resolves as data is deleted. */
+    boolean isOutOfSpace() {
+        return cause instanceof IOException
+                && NO_SPACE.matcher(String.valueOf(cause.getMessage())).find();
     }
 
     /** Whether the process ran out of file descriptors, which resolves as connections close. */
@@ -47,6 +57,9 @@ record PartitionFailure(Throwable cause) {
                     + " from the log";
         }
 
+        if (isOutOfSpace()) {
+            return "the disk is full: free disk space, and it continues by itself";
+        }
         if (isOutOfFiles()) {
             return "the process has too many open files; raise its limit, for example with"
                     + " LimitNOFILE of systemd";
@@ -54,7 +67,7 @@ record PartitionFailure(Throwable cause) {
         return isOfDisk()
                 ? "its disk failed, "
                         + cause.getMessage()
-                        + "; nothing more is written. Repair the disk or make room, then start"
+                        + "; nothing more is written. Repair the disk, then start"
                         + " again: what was acknowledged is kept"
                 : "this is a bug, " + cause;
     }

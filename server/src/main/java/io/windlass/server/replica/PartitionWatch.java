@@ -5,7 +5,10 @@ import io.vertx.core.Promise;
 import io.windlass.edge.listener.StackTraces;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.feature.Priority;
+import io.windlass.kernel.partition.Headroom;
 import io.windlass.kernel.partition.PartitionObserver;
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.raft.DivergedException;
 import io.windlass.kernel.raft.FilesReplacedException;
 import io.windlass.server.progress.ProgressBar;
@@ -20,12 +23,14 @@ import org.slf4j.LoggerFactory;
 public final class PartitionWatch implements PartitionObserver {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionWatch.class);
 
+    private static final Duration FULL_DISK_PAUSE = Duration.ofSeconds(8);
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final String node;
     private final int partition;
     private final NodeService service;
     private final PartitionMeters meters;
+    private final MemoryPool tables;
     private final ProgressBar progress;
     private final Consumer<String> onDiskFailure;
     private final StackTraces traces = new StackTraces(LOG);
@@ -40,13 +45,14 @@ public final class PartitionWatch implements PartitionObserver {
     private final LeaderNews leaders;
     private volatile ReplicaStatus standing;
     private volatile long tableBytes;
-    private volatile boolean memoryShort;
+    private volatile Headroom headroom;
 
     public PartitionWatch(
             String node,
             int partition,
             NodeService service,
             PartitionMeters meters,
+            MemoryPool tables,
             Consumer<String> onDiskFailure) {
         this.node = node;
         this.partition = partition;
@@ -54,6 +60,8 @@ public final class PartitionWatch implements PartitionObserver {
         this.standing = ReplicaStatus.atStart(partition);
         this.service = service;
         this.meters = meters;
+        this.tables = tables;
+        this.headroom = Headroom.ample(tables.name());
         this.progress = ProgressBar.onTerminal(System.err);
         this.onDiskFailure = onDiskFailure;
         meters.watch(this::standing);
@@ -89,9 +97,9 @@ public final class PartitionWatch implements PartitionObserver {
         return tableBytes;
     }
 
-    /** Whether writes are refused because non-evictable rows fill the memory. Any thread. */
-    public boolean isMemoryShort() {
-        return memoryShort;
+    /** The room that the partition has left. Any thread. */
+    public Headroom headroom() {
+        return headroom;
     }
 
     @Override
@@ -190,18 +198,6 @@ public final class PartitionWatch implements PartitionObserver {
                 why.toString());
     }
 
-    @Override
-    public void room(boolean enough) {
-        meters.room(enough);
-        if (enough) {
-            LOG.info("partition {} has disk space again and accepts writes", partition);
-        } else {
-            LOG.error(
-                    "partition {} is out of disk space: it rejects writes and serves reads",
-                    partition);
-        }
-    }
-
     /** To be called once a second: logs if the partition has had no leader for long. */
     void look() {
         boolean isLed = standing.leader().isPresent() || standing.isNew() || !standing.isRunning();
@@ -215,6 +211,7 @@ public final class PartitionWatch implements PartitionObserver {
 
     @Override
     public void memory(long bytes) {
+        tables.acquire(bytes - tableBytes);
         tableBytes = bytes;
         meters.memory(bytes);
     }
@@ -225,18 +222,10 @@ public final class PartitionWatch implements PartitionObserver {
     }
 
     @Override
-    public void memoryShort(boolean isShort) {
-        memoryShort = isShort;
-        if (isShort) {
-            LOG.error(
-                    "partition {} has {} bytes of rows that stay in memory: it opens nothing"
-                            + " new, and refuses writes when memory.tables is full. Raise"
-                            + " memory.tables or the heap",
-                    partition,
-                    tableBytes);
-        } else {
-            LOG.info("partition {} is below its memory limit again", partition);
-        }
+    public void headroom(Headroom now) {
+        RoomNews.log(partition, headroom, now);
+        headroom = now;
+        meters.room(now.diskShortage(Priority.LEDGER).isEmpty());
     }
 
     @Override
@@ -372,6 +361,9 @@ public final class PartitionWatch implements PartitionObserver {
             return;
         }
         Duration pause = restarts.failed(System.nanoTime());
+        if (failure.isOutOfSpace() && pause.compareTo(FULL_DISK_PAUSE) > 0) {
+            pause = FULL_DISK_PAUSE;
+        }
         tell(failure, pause);
         meters.failed();
         failed.tryComplete();

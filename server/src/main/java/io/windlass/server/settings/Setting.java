@@ -163,6 +163,8 @@ public enum Setting {
     KAFKA_PROPERTIES(""),
     /** The directory of all data. */
     DATA_DIR("./data"),
+    /** The free disk space that only money may use, in bytes; 0 for a twentieth of the disk. */
+    DISK_RESERVE_BYTES("0"),
     /** The name of this node among its peers. */
     NODE_ID("1"),
     /** All nodes of the cluster, this one among them, as {@code name=host:port}; none: alone. */

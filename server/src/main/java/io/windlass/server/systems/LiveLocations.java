@@ -16,6 +16,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.spi.locations.Trails;
 import io.windlass.server.config.NodeConfig;
+import io.windlass.server.config.Systems;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -37,18 +38,21 @@ public final class LiveLocations {
      * @param engines the external engines
      * @param links the links to the other nodes, by link number
      * @param root the data directory
+     * @param room the limit of the locations that wait for their files
      */
     public LiveLocations(
             NodeConfig config,
             Vertx vertx,
             Engines engines,
             IntFunction<ReplicaLink> links,
-            Path root) {
+            Path root,
+            TrailStore.Room room) {
         this.config = config;
         this.vertx = vertx;
         this.engines = engines;
         this.links = links;
-        int days = config.friends().historyDays();
+        boolean isOn = config.systems().has(Systems.Name.FRIENDS);
+        int days = isOn ? config.friends().historyDays() : 0;
         String node = config.peers().node();
         List<String> others =
                 config.peers().names().stream().filter(name -> !name.equals(node)).toList();
@@ -62,10 +66,11 @@ public final class LiveLocations {
                                         new TrailPeers(
                                                 links.apply(PeerLink.LOCATIONS.number()), others),
                                         root.resolve(TrailStore.DIRECTORY),
-                                        days));
+                                        days,
+                                        room));
         this.topic =
                 config.kafka()
-                        .filter(kafka -> !config.friends().topic().isEmpty())
+                        .filter(kafka -> isOn && !config.friends().topic().isEmpty())
                         .map(kafka -> kafka.withTopic(config.friends().topic()))
                         .map(settings -> new KafkaTrails(vertx, settings, files()));
     }

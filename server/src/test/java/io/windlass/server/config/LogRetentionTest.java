@@ -39,6 +39,6 @@ class LogRetentionTest {
     }
 
     private LogRetention retention(Map<Setting, String> set) throws IOException {
-        return Groups.of(new Settings(set), counts).retention();
+        return Groups.of(new Settings(set), counts, Systems.ALL).retention();
     }
 }

@@ -9,6 +9,7 @@ import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.log.LogSettings;
+import io.windlass.kernel.partition.Headroom;
 import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.PartitionObserver;
@@ -44,6 +45,7 @@ public final class Machine implements PartitionObserver {
     private SharedTable shared;
     private int segmentBytes = SEGMENT_BYTES;
     private long readerNanos;
+    private Headroom headroom = Headroom.ample("");
     private long mostMemory;
     private boolean ready;
     private boolean failed;
@@ -251,11 +253,6 @@ public final class Machine implements PartitionObserver {
         notes.add("sealing failed " + why.getMessage());
     }
 
-    @Override
-    public void room(boolean enough) {
-        notes.add("room " + enough);
-    }
-
     /** The peak memory of the tables since the boot. */
     long mostMemory() {
         return mostMemory;
@@ -267,8 +264,14 @@ public final class Machine implements PartitionObserver {
     }
 
     @Override
-    public void memoryShort(boolean isShort) {
-        notes.add("memory short " + isShort);
+    public void headroom(Headroom now) {
+        if (now.hasLogRoom() != headroom.hasLogRoom()) {
+            notes.add("room " + now.hasLogRoom());
+        }
+        if (now.isMemoryShort() != headroom.isMemoryShort()) {
+            notes.add("memory short " + now.isMemoryShort());
+        }
+        headroom = now;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.windlass.server.simulation.harness;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.partition.Alignment;
+import io.windlass.kernel.partition.Headroom;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.PartitionObserver;
 import io.windlass.kernel.ports.Consensus;
@@ -30,6 +31,7 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
     private final long birth;
     private Optional<Partition> partition = Optional.empty();
     private Optional<SharedTable> shared = Optional.empty();
+    private boolean hasLogRoom = true;
     private long committed;
     private long oldest = 1;
     private boolean ready;
@@ -236,8 +238,11 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
     }
 
     @Override
-    public void room(boolean enough) {
-        note(enough ? "there is space" : "there is no space");
+    public void headroom(Headroom now) {
+        if (now.hasLogRoom() != hasLogRoom) {
+            hasLogRoom = now.hasLogRoom();
+            note(hasLogRoom ? "there is space" : "there is no space");
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.windlass.base.check.Invariant;
 import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.DiskDraft;
 import io.windlass.kernel.ports.DiskFile;
+import io.windlass.kernel.ports.DiskPressure;
 import io.windlass.kernel.ports.DiskReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -41,15 +42,20 @@ public final class FileDisk implements Disk, Closeable {
     private final SpareFiles spares;
     private final PageChannels channels;
     private final UsedFiles used;
+    private final DiskBudget budget;
+    private final Ballast ballast;
     private final Map<Path, Optional<SegmentFile>> openFiles = new ConcurrentHashMap<>();
 
-    private FileDisk(Path root, DirectoryLock lock, ZeroFiller filler, PageChannels channels)
+    private FileDisk(Path root, DirectoryLock lock, ZeroFiller filler, DiskBudget budget)
             throws IOException {
         this.root = root;
         this.files = new FileView(root);
         this.lock = lock;
         this.filler = filler;
-        this.channels = channels;
+        this.budget = budget;
+        this.ballast = new Ballast(root);
+        ballast.dropIfNeeded();
+        this.channels = PageChannels.in(root);
         this.spares = new SpareFiles(root, filler, channels);
         this.used = new UsedFiles(root);
     }
@@ -61,12 +67,21 @@ public final class FileDisk implements Disk, Closeable {
 
     /** Like {@link #open(Path)}, with the preallocation rate in bytes per second (at least 1). */
     public static FileDisk open(Path root, long fillBytesPerSecond) throws IOException {
+        return open(root, fillBytesPerSecond, 0);
+    }
+
+    /**
+     * Like {@link #open(Path, long)}, with the reserve for money; 0 for one that suits the disk.
+     */
+    public static FileDisk open(Path root, long fillBytesPerSecond, long reserveBytes)
+            throws IOException {
         Directories.make(root);
         DirectoryLock lock = DirectoryLock.take(root);
         Directories.makePrivate(root);
-        ZeroFiller filler = new ZeroFiller(fillBytesPerSecond);
+        DiskBudget budget = new DiskBudget(root, reserveBytes);
+        ZeroFiller filler = new ZeroFiller(fillBytesPerSecond, budget);
         try {
-            return new FileDisk(root, lock, filler, PageChannels.in(root));
+            return new FileDisk(root, lock, filler, budget);
         } catch (IOException e) {
             filler.close();
             lock.close();
@@ -77,6 +92,10 @@ public final class FileDisk implements Disk, Closeable {
     /** The directory in the file system. */
     public Path root() {
         return root;
+    }
+
+    public DiskBudget budget() {
+        return budget;
     }
 
     @Override
@@ -97,6 +116,7 @@ public final class FileDisk implements Disk, Closeable {
     @Override
     public void replace(String path, byte[] content) throws IOException {
         Path file = FileNames.file(root, path);
+        ballast.dropIfNeeded();
         try (DiskDraft draft = FileDraft.begin(file, channels, used, content.length)) {
             draft.append(ByteBuffer.wrap(content));
             draft.finish();
@@ -175,6 +195,19 @@ public final class FileDisk implements Disk, Closeable {
         return Space.has(root, Math.min(bytes, ROOM_BYTES), Space.AHEAD);
     }
 
+    /** Under pressure, gives back the files that are kept only to save time. */
+    @Override
+    public DiskPressure pressure() throws IOException {
+        DiskPressure pressure = budget.pressure();
+        if (pressure == DiskPressure.NONE) {
+            ballast.keep();
+        } else {
+            used.clear();
+            spares.clear();
+        }
+        return pressure;
+    }
+
     /** Stops preallocation, closes all open files and releases the directory lock. */
     @Override
     public void close() throws IOException {
@@ -218,7 +251,7 @@ public final class FileDisk implements Disk, Closeable {
         Optional<Path> spare = spares.take(bytes);
         SegmentFile made = spare.isPresent() ? renamed(spare.get(), file) : filled(file, bytes);
         made.holdsZeros();
-        if (bytes >= ZeroFill.STEP_BYTES) {
+        if (bytes >= ZeroFill.STEP_BYTES && budget.allowsAhead(bytes)) {
             spares.prepare(bytes);
         }
         return made;
@@ -242,7 +275,8 @@ public final class FileDisk implements Disk, Closeable {
                                 StandardOpenOption.WRITE);
         SegmentFile made = segment(channel, new ZeroFill.Extent(0, bytes), filling, file);
         try {
-            made.fill().upTo(Math.min(FIRST_PART_BYTES / openFiles.size(), bytes));
+            long first = Math.min(FIRST_PART_BYTES / openFiles.size(), bytes);
+            made.fill().upTo(budget.allowsAhead(first) ? first : 1);
             Directories.sync(file.getParent());
         } catch (IOException e) {
             made.close();

@@ -28,6 +28,10 @@ final class FileNames {
         return root.resolve(MARK + "probe");
     }
 
+    static Path ballast(Path root) {
+        return root.resolve(MARK + "ballast");
+    }
+
     static Path used(Path root) {
         return root.resolve(MARK + "used");
     }

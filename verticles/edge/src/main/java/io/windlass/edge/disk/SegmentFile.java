@@ -81,6 +81,11 @@ final class SegmentFile implements DiskFile {
     }
 
     @Override
+    public long preparedBytes() {
+        return fill.filled();
+    }
+
+    @Override
     public void sync() throws IOException {
         latch.run(() -> channel.force(false));
     }

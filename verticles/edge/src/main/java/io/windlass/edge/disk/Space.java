@@ -13,7 +13,7 @@ final class Space {
     /** The space that the filling of a file in use leaves free, in bytes. */
     static final long LAST = 1L << 20;
 
-    /** The space that the filling of a spare file leaves free, in bytes. */
+    /** The least space that a new file or a spare leaves free, in bytes. */
     static final long AHEAD = 2L << 20;
 
     private Space() {}

@@ -69,6 +69,15 @@ final class SpareFiles implements Closeable {
         }
     }
 
+    /** Deletes the full spares to free their space. */
+    synchronized void clear() throws IOException {
+        for (List<Path> spares : ready.values()) {
+            while (!spares.isEmpty()) {
+                Files.deleteIfExists(spares.remove(0));
+            }
+        }
+    }
+
     @Override
     public synchronized void close() throws IOException {
         for (Coming file : coming.values()) {
@@ -93,8 +102,8 @@ final class SpareFiles implements Closeable {
     private ZeroFill.End endOf(Path spare) {
         return new ZeroFill.End() {
             @Override
-            public void beforeStep(int count) throws IOException {
-                Space.require(directory, count, Space.AHEAD);
+            public void beforeStep(int count) {
+                // Only the background fills a spare, and that keeps to the budget.
             }
 
             @Override

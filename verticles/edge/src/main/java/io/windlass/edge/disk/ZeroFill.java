@@ -107,6 +107,14 @@ final class ZeroFill {
         return filled < bytes;
     }
 
+    /** Ends the background's part in the filling, because the disk is short of space. */
+    synchronized void giveUp() throws IOException {
+        if (!stopped && !failed && filled < bytes) {
+            failed = true;
+            whenEnded.failed();
+        }
+    }
+
     /** Ends the filling where it is, after the step in progress. */
     synchronized void stop() {
         stopped = true;

@@ -18,6 +18,7 @@ final class ZeroFiller implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ZeroFiller.class);
 
     private final long nanosPerStep;
+    private final DiskBudget budget;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Deque<ZeroFill> files = new ArrayDeque<>();
@@ -30,7 +31,8 @@ final class ZeroFiller implements Closeable {
      * grows with the square of the queue length, so that writers need not fill for themselves.
      * Active files that are filled far enough ahead do not count.
      */
-    ZeroFiller(long bytesPerSecond) {
+    ZeroFiller(long bytesPerSecond, DiskBudget budget) {
+        this.budget = budget;
         nanosPerStep = ZeroFill.STEP_BYTES * TimeUnit.SECONDS.toNanos(1) / bytesPerSecond;
         thread.setDaemon(true);
         thread.start();
@@ -125,8 +127,12 @@ final class ZeroFiller implements Closeable {
         pauseUntil(next);
     }
 
-    private static boolean stepOf(ZeroFill fill) {
+    private boolean stepOf(ZeroFill fill) {
         try {
+            if (!budget.allowsAhead(ZeroFill.STEP_BYTES)) {
+                fill.giveUp();
+                return false;
+            }
             return fill.step();
         } catch (IOException e) {
             // A writer that needs the space retries the step and gets the failure.

@@ -19,6 +19,7 @@
  * <pre>
  *   data/~lock                          held while a process has the directory open
  *   data/~spares/3~268435456            zeros, filled ahead; full when as long as its name says
+ *   data/~ballast                       deleted when the disk has no block left
  *   data/~used/7                        a large deleted file, kept for reuse
  *   data/log/1/000001.log               full
  *   data/log/1/000002.log~268435456     being filled; list() and open() call it 000002.log

@@ -30,8 +30,8 @@ public final class TrailStore implements Trails {
     private static final long WRITE_MILLIS = 1_000;
     private static final long EXPIRE_MILLIS = 3_600_000;
 
-    /** The limit of the write queue; further locations are dropped. */
-    private static final int WAITING_MAX = 2_000_000;
+    /** The memory of a step in the write queue. */
+    private static final int STEP_BYTES = 128;
 
     /** The number of records plus steps per catch-up answer. */
     private static final int PART = 10_000;
@@ -47,9 +47,16 @@ public final class TrailStore implements Trails {
     private final Queue<Added> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waitingCount = new AtomicInteger();
     private final TrailMeters meters = new TrailMeters();
+    private volatile long waitingMax;
     private boolean hasFailed;
 
     private record Added(Id128 thing, Location step, boolean isOwn) {}
+
+    /** The limit beyond which steps are dropped; asked once a second. */
+    public interface Room {
+        /** The memory for the write queue in bytes; 0 while the files must not grow. */
+        long waitingBytes();
+    }
 
     /** A task that accesses the files. */
     private interface Work<T> {
@@ -63,7 +70,9 @@ public final class TrailStore implements Trails {
      * @param directory created with the first step
      * @param days how long steps are kept
      */
-    public TrailStore(Vertx vertx, Clock clock, TrailPeers peers, Path directory, int days) {
+    public TrailStore(
+            Vertx vertx, Clock clock, TrailPeers peers, Path directory, int days, Room room) {
+        this.waitingMax = room.waitingBytes() / STEP_BYTES;
         this.clock = clock;
         this.peers = peers;
         this.files = new TrailFiles(directory, days);
@@ -76,6 +85,7 @@ public final class TrailStore implements Trails {
         vertx.setPeriodic(
                 WRITE_MILLIS,
                 timer -> {
+                    waitingMax = room.waitingBytes() / STEP_BYTES;
                     catchUp.turn();
                     if (waitingCount.get() > 0) {
                         run(() -> null);
@@ -104,7 +114,7 @@ public final class TrailStore implements Trails {
     }
 
     private void add(Added added) {
-        boolean isKept = waitingCount.get() < WAITING_MAX;
+        boolean isKept = waitingCount.get() < waitingMax;
         meters.came(isKept);
         if (isKept) {
             waitingCount.incrementAndGet();

@@ -1,12 +1,17 @@
 package io.windlass.edge.disk;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.kernel.ports.DiskFile;
+import io.windlass.kernel.ports.DiskPressure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -52,9 +57,12 @@ class FullDiskTest {
     @Test
     void createFailsAndGivesBackWhatItTook() throws Exception {
         try (FileDisk disk = FileDisk.open(mount, 1)) {
-            disk.create("a", 20 * MIB).close();
+            try (DiskFile file = disk.create("a", 64 * MIB)) {
+                assertFalse(file.prepare(64 * MIB));
+            }
             assertThrows(IOException.class, () -> disk.create("b", 20 * MIB));
             assertEquals(List.of("a"), disk.list(""));
+            disk.delete("a");
             disk.create("small", 4 * MIB).close();
         }
     }
@@ -75,14 +83,32 @@ class FullDiskTest {
     }
 
     @Test
-    void aSpareThatFindsNoSpaceGivesBackWhatItTook() throws Exception {
-        try (FileDisk disk = FileDisk.open(mount, 1L << 50)) {
-            disk.create("a", 10 * MIB).close();
+    void sparesLeaveTheReserveAloneAndGoWhenItIsTouched() throws Exception {
+        try (FileDisk disk = FileDisk.open(mount, 1L << 50, 4 * MIB)) {
+            disk.create("a", 6 * MIB).close();
             disk.awaitFilled();
             assertEquals(1, FileNames.filesIn(FileNames.spares(mount)).size());
-            disk.create("b", 10 * MIB).close();
-            assertThrows(IOException.class, () -> disk.create("c", 10 * MIB));
-            assertEquals(List.of("a", "b"), disk.list(""));
+
+            Files.write(mount.resolve("other"), new byte[9 << 20]);
+            Await.until(() -> pressure(disk) != DiskPressure.NONE);
+            assertEquals(List.of(), FileNames.filesIn(FileNames.spares(mount)));
+            Await.until(() -> pressure(disk) == DiskPressure.NONE);
         }
+    }
+
+    @Test
+    void aRecordIsReplacedOnADiskWithoutAFreeBlock() throws Exception {
+        try (FileDisk disk = FileDisk.open(mount)) {
+            assertEquals(DiskPressure.NONE, disk.pressure());
+            Path other = mount.resolve("other");
+            assertThrows(IOException.class, () -> Files.write(other, new byte[25 << 20]));
+
+            disk.replace("vote", new byte[] {7});
+            assertEquals(7, disk.read("vote").orElseThrow()[0]);
+        }
+    }
+
+    private static DiskPressure pressure(FileDisk disk) {
+        return assertDoesNotThrow(disk::pressure);
     }
 }

@@ -283,9 +283,10 @@ class ConnectionLimitsTest {
 
     private void start(HttpTimes times) {
         int kilobytes = times.body().equals(SHORT) ? 64 : 1;
+        // Half of the room for bodies is the reserve of the wallet.
         HttpSizes sizes =
                 new HttpSizes(
-                        1_024 * kilobytes, 1_500 * kilobytes, 2_048, 512, connections, perAddress);
+                        1_024 * kilobytes, 3_000 * kilobytes, 2_048, 512, connections, perAddress);
         HttpSettings settings =
                 new HttpSettings(
                         new Address("127.0.0.1", 0),

@@ -8,6 +8,11 @@ import io.windlass.kernel.rule.Outcome;
 @Message(value = 0x0407, format = 2)
 record EraseLocations(UserId id) implements FriendsCommand {
     @Override
+    public boolean isFreeing() {
+        return true;
+    }
+
+    @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
         return Outcome.logged(new LocationsErased(this));
     }

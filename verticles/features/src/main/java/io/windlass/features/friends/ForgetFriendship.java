@@ -12,6 +12,11 @@ import java.util.Optional;
 @Message(value = 0x0406, format = 2)
 record ForgetFriendship(Pair pair) implements FriendsCommand {
     @Override
+    public boolean isFreeing() {
+        return true;
+    }
+
+    @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
         Optional<Friendship> due =
                 state.friendship(pair).filter(one -> one.wakeNanos() <= moment.timeNanos());

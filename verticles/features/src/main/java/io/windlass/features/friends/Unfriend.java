@@ -14,6 +14,11 @@ import java.util.Optional;
 @Message(value = 0x0403, format = 2)
 record Unfriend(Pair pair, boolean isByFirst) implements FriendsCommand {
     @Override
+    public boolean isFreeing() {
+        return true;
+    }
+
+    @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
         Optional<Friendship> friendship =
                 state.friendship(pair).filter(one -> one.state().isFriendship());

@@ -6,6 +6,7 @@ import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
@@ -51,6 +52,11 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
     @Override
     public String group() {
         return "money";
+    }
+
+    @Override
+    public Priority priority() {
+        return Priority.HIGH;
     }
 
     @Override

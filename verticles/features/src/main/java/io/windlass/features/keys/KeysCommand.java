@@ -39,6 +39,11 @@ sealed interface KeysCommand extends RecordCommand<Keys> {
     @Message(value = 0x0B02, format = 3)
     record ExpireKey(String keyId, long visible, long expiresAtNanos) implements KeysCommand {
         @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
         public Outcome<Keys> decide(Keys state, Moment moment) {
             Optional<StoredKey> key = state.find(keyId, visible);
             if (key.isEmpty()) {
@@ -62,6 +67,11 @@ sealed interface KeysCommand extends RecordCommand<Keys> {
      */
     @Message(value = 0x0B03, format = 3)
     record RemoveKey(String keyId, long visible) implements KeysCommand {
+        @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
         @Override
         public Outcome<Keys> decide(Keys state, Moment moment) {
             return state.find(keyId, visible).isPresent()

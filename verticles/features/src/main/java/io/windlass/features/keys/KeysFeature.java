@@ -8,6 +8,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
@@ -42,6 +43,11 @@ public final class KeysFeature implements Feature<Keys> {
     @Override
     public String group() {
         return "money";
+    }
+
+    @Override
+    public Priority priority() {
+        return Priority.LEDGER;
     }
 
     @Override

@@ -45,6 +45,7 @@ import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
@@ -113,6 +114,11 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
     @Override
     public String group() {
         return "money";
+    }
+
+    @Override
+    public Priority priority() {
+        return Priority.HIGH;
     }
 
     @Override

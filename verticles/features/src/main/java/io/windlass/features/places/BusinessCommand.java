@@ -35,6 +35,11 @@ sealed interface BusinessCommand extends RecordCommand<Businesses> {
     @Message(value = 0x0502, format = 2)
     record RemoveBusiness(Business.Id id) implements BusinessCommand {
         @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
         public Outcome<Businesses> decide(Businesses state, Moment moment) {
             return state.rows().contains(id)
                     ? Outcome.logged(new BusinessEvent.BusinessRemoved(this))

@@ -49,6 +49,7 @@ import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.record.MessageTypes;
@@ -113,6 +114,11 @@ public final class WalletFeature implements ChannelFeature<Wallets>, WalletBatch
     @Override
     public String group() {
         return "money";
+    }
+
+    @Override
+    public Priority priority() {
+        return Priority.LEDGER;
     }
 
     @Override

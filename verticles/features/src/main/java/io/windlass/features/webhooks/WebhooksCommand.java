@@ -53,6 +53,11 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
     @Message(value = 0x0A02, format = 2)
     record RemoveWebhook(Webhook.Id webhook) implements WebhooksCommand {
         @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
         public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
             return state.webhooks.contains(webhook)
                     ? Outcome.logged(new WebhooksEvent.WebhookRemoved(this))
@@ -123,6 +128,11 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
     record NoteAttempt(Delivery.Id delivery, int attempt, boolean isDone, String result)
             implements WebhooksCommand {
         @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
         public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
             boolean isNews =
                     state.deliveries
@@ -156,6 +166,11 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
     @Message(value = 0x0A06, format = 2)
     record ForgetDelivery(Delivery.Id delivery) implements WebhooksCommand {
         @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
         public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
             return state.deliveries.contains(delivery)
                     ? Outcome.logged(new WebhooksEvent.DeliveryForgotten(this))
@@ -171,6 +186,11 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
     @Message(value = 0x0A07, format = 3)
     record NoteRefusal(NoteAttempt attempt, boolean isGone, long pauseSeconds)
             implements WebhooksCommand {
+        @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
         @Override
         public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
             Outcome<Webhooks> plain = attempt.decide(state, moment);

@@ -7,6 +7,7 @@ import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
@@ -42,6 +43,11 @@ public final class WebhooksFeature implements Feature<Webhooks> {
     @Override
     public String group() {
         return "money";
+    }
+
+    @Override
+    public Priority priority() {
+        return Priority.HIGH;
     }
 
     @Override

@@ -31,8 +31,8 @@ public record Unavailable(Reason reason, String detail) implements Answer {
         NO_LEADER(18, 503, "The partition has no leader"),
         /** The leader changed before the command committed; it was not executed. */
         LEADER_CHANGED(19, 503, "The leader of the partition has changed"),
-        /** The disk is full; nothing was executed. */
-        STORAGE_FULL(20, 507, "The disk is full"),
+        /** The disk or a part of the memory is full, as the detail says; nothing was executed. */
+        STORAGE_FULL(20, 507, "The node has no room for this write"),
         /**
          * The command may or may not have been executed; a retry with the same id returns the
          * outcome.

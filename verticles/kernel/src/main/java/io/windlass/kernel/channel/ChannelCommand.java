@@ -22,6 +22,14 @@ public interface ChannelCommand<S extends ChannelState> extends Command<S> {
      */
     Outcome<S> decideNext(S state, Moment moment);
 
+    /**
+     * A message continues work that was admitted elsewhere, and its sender must keep it meanwhile.
+     */
+    @Override
+    default boolean isFreeing() {
+        return true;
+    }
+
     /** Acknowledges a duplicate without effect, and refuses a message that arrives out of order. */
     @Override
     default Outcome<S> decide(S state, Moment moment) {

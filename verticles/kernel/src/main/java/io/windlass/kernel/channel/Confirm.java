@@ -15,6 +15,11 @@ import io.windlass.kernel.rule.Outcome;
  * @param number the newest acknowledged message
  */
 record Confirm<S extends ChannelState>(int system, int to, long number) implements Command<S> {
+    @Override
+    public boolean isFreeing() {
+        return true;
+    }
+
     private static final int TYPE = 0x7F;
 
     static int type(int system) {

@@ -15,6 +15,11 @@ import io.windlass.kernel.rule.Outcome;
  */
 @Message(value = 0x0F01, format = 1)
 public record Advance(@Width(1) int sink, long sequence) implements RecordCommand<Exports> {
+    @Override
+    public boolean isFreeing() {
+        return true;
+    }
+
     static final Answer DONE = Answer.done(out -> {});
 
     @Override

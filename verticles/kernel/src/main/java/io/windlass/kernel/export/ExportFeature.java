@@ -2,6 +2,7 @@ package io.windlass.kernel.export;
 
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
@@ -26,6 +27,11 @@ public final class ExportFeature implements Feature<Exports> {
     @Override
     public String group() {
         return "";
+    }
+
+    @Override
+    public Priority priority() {
+        return Priority.LEDGER;
     }
 
     @Override

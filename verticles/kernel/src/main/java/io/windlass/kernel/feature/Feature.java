@@ -23,6 +23,11 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
     /** The partition group it lives in, for example {@code money}. */
     String group();
 
+    /** Its rank when disk or memory run out. */
+    default Priority priority() {
+        return Priority.NORMAL;
+    }
+
     /** Its tables. */
     List<RowType<?>> tables();
 

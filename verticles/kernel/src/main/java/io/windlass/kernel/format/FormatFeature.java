@@ -3,6 +3,7 @@ package io.windlass.kernel.format;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
@@ -37,6 +38,11 @@ public final class FormatFeature implements Feature<Formats> {
     @Override
     public String group() {
         return "";
+    }
+
+    @Override
+    public Priority priority() {
+        return Priority.LEDGER;
     }
 
     @Override

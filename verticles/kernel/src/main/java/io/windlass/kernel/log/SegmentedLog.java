@@ -93,6 +93,11 @@ public final class SegmentedLog implements Closeable {
         return file.prepare(file.bytes()) && disk.hasRoom(settings.segmentBytes());
     }
 
+    /** The bytes that can be appended without any free space on the disk. */
+    public long preparedBytes() {
+        return file.preparedBytes() - offset - staged.position();
+    }
+
     /** Removes the frames from {@code index} on, which must still be tracked. */
     public void truncateFrom(long index) throws IOException {
         flush();

@@ -5,6 +5,7 @@ import io.windlass.base.wire.LittleEndian;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.rule.CommandId;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Fixed-size packed commands in one array, each starting with its id, and their results.
@@ -56,6 +57,11 @@ public abstract class PackedBytes<S> implements Packed<S> {
     /** The id of a command. */
     protected final CommandId id(int index) {
         return CommandId.of(new Id128(word(index, 0), word(index, Long.BYTES)));
+    }
+
+    @Override
+    public final OptionalInt chargedTenant() {
+        return OptionalInt.of(caller.tenant());
     }
 
     @Override

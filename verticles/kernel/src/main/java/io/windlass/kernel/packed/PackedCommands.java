@@ -7,6 +7,7 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * A batch of commands of one kind, with a buffer for their results. Used for high-volume commands,
@@ -96,4 +97,9 @@ public sealed interface PackedCommands<S> permits Packed, PackedItems {
 
     /** The reason why a command has no outcome yet, if its answer names one. */
     Optional<Unavailable.Reason> unavailable(int index);
+
+    /** See {@link Command#chargedTenant}. */
+    default OptionalInt chargedTenant() {
+        return OptionalInt.empty();
+    }
 }

@@ -2,6 +2,7 @@ package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
+import io.windlass.kernel.ports.MemoryPool;
 import java.util.ArrayDeque;
 import java.util.List;
 
@@ -12,9 +13,11 @@ final class Inbox {
 
     private final int capacity;
     private final long bytesMax;
+    private final MemoryPool pool;
     private final ArrayDeque<InboxItem> waiting = new ArrayDeque<>();
     private int commands;
     private long bytes;
+    private long reportedBytes;
     private int near;
     private boolean elsewhere;
 
@@ -22,9 +25,10 @@ final class Inbox {
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
-    Inbox(int capacity, long bytesMax) {
-        this.capacity = capacity;
-        this.bytesMax = bytesMax;
+    Inbox(Limits limits) {
+        this.capacity = limits.inboxCommands();
+        this.bytesMax = limits.inboxBytes();
+        this.pool = limits.budget().commands();
     }
 
     boolean isEmpty() {
@@ -119,8 +123,15 @@ final class Inbox {
         near = 0;
     }
 
+    /** The shared counter follows now and then, since an update for each command would be slow. */
+    private void report() {
+        pool.acquire(bytes - reportedBytes);
+        reportedBytes = bytes;
+    }
+
     /** Refuses all commands that arrived before the monotonic time {@code before}. */
     void expire(long before, Reason reason, String detail) {
+        report();
         while (!waiting.isEmpty() && waiting.peek().since() - before < 0) {
             refuse(reason, detail);
         }
@@ -131,6 +142,7 @@ final class Inbox {
         while (!waiting.isEmpty()) {
             refuse(reason, detail);
         }
+        report();
     }
 
     private void refuse(Reason reason, String detail) {

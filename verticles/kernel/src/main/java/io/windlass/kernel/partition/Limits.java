@@ -1,5 +1,7 @@
 package io.windlass.kernel.partition;
 
+import io.windlass.kernel.ports.MemoryPool;
+
 /**
  * The bounds of one partition's queues and batches.
  *
@@ -9,6 +11,7 @@ package io.windlass.kernel.partition;
  * @param framesInFlight how many frames may be decided and not committed
  * @param waitNanos how long a command waits for its answer at most, nanoseconds
  * @param state the bounds of its state
+ * @param budget its place in the memory budget of the node
  */
 public record Limits(
         int inboxCommands,
@@ -16,10 +19,51 @@ public record Limits(
         int frameBytes,
         int framesInFlight,
         long waitNanos,
-        State state) {
+        State state,
+        Budget budget) {
     /** The default limits. */
     public static final Limits DEFAULT =
             new Limits(32_768, 8_192, 1 << 20, 2, 10_000_000_000L, State.DEFAULT);
+
+    /** Limits of a partition outside a memory budget. */
+    public Limits(
+            int inboxCommands,
+            int frameEvents,
+            int frameBytes,
+            int framesInFlight,
+            long waitNanos,
+            State state) {
+        this(
+                inboxCommands,
+                frameEvents,
+                frameBytes,
+                framesInFlight,
+                waitNanos,
+                state,
+                Budget.none());
+    }
+
+    /**
+     * The parts of the memory budget that a partition draws from.
+     *
+     * @param tables the part of its group's tables, with the shares of tenants
+     * @param commands the part of all waiting commands
+     * @param queuedBytes this partition's limit in that part
+     */
+    public record Budget(MemoryPool tables, MemoryPool commands, long queuedBytes) {
+        static Budget none() {
+            return new Budget(
+                    new MemoryPool("this group", Long.MAX_VALUE),
+                    new MemoryPool("commands", Long.MAX_VALUE),
+                    Long.MAX_VALUE);
+        }
+    }
+
+    /** Returns a copy that draws from {@code other}. */
+    public Limits within(Budget other) {
+        return new Limits(
+                inboxCommands, frameEvents, frameBytes, framesInFlight, waitNanos, state, other);
+    }
 
     /** Returns a copy with another memory limit for the tables. */
     public Limits withTables(long tableBytes) {
@@ -45,17 +89,18 @@ public record Limits(
                         state.ids,
                         keptNanos,
                         care);
-        return new Limits(inboxCommands, frameEvents, frameBytes, framesInFlight, waitNanos, other);
+        return new Limits(
+                inboxCommands, frameEvents, frameBytes, framesInFlight, waitNanos, other, budget);
     }
 
     /** About how many bytes the waiting commands may hold: 2 KiB each on average. */
     public long inboxBytes() {
-        return inboxCommands * 2_048L;
+        return Math.min(inboxCommands * 2_048L, budget.queuedBytes / 3 * 2);
     }
 
     /** About how many bytes may be queued for the partition's loop. */
     public long mailboxBytes() {
-        return inboxCommands * 1_024L;
+        return inboxBytes() / 2;
     }
 
     /**

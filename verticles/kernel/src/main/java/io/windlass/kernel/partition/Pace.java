@@ -1,6 +1,7 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.ports.DelegatingListener;
+import io.windlass.kernel.ports.DiskPressure;
 import java.util.ArrayDeque;
 
 /**
@@ -23,6 +24,11 @@ final class Pace extends DelegatingListener {
         this.upkeep = upkeep;
         this.fetching = fetching;
         upkeep.archivist().whenEnded(this::goOn);
+    }
+
+    @Override
+    public void pressure(DiskPressure pressure) {
+        upkeep.room().onDisk(pressure);
     }
 
     @Override

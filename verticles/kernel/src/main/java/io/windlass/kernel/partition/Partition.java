@@ -87,7 +87,7 @@ public final class Partition implements Consensus.Listener {
         this.callbacks = new Callbacks(observer);
         this.lookup = new EventLookup(consensus, world, reader, hosts, this::giveUp, observer);
         this.replay = new Replay(number, codec, tables);
-        this.upkeep = new Upkeep(world, limits.state(), reader, tables, hosts, consensus, observer);
+        this.upkeep = new Upkeep(world, limits, reader, tables, hosts, consensus, observer);
         Archivist archivist = upkeep.archivist();
         this.inquiries =
                 new Inquiries(
@@ -98,7 +98,7 @@ public final class Partition implements Consensus.Listener {
                         limits.lookups(),
                         this::giveUp,
                         callbacks);
-        this.inbox = new Inbox(limits.inboxCommands(), limits.inboxBytes());
+        this.inbox = new Inbox(limits);
         int bytes = reader.settings().eventBytesMax();
         builder = new FrameBuilder(codec, () -> hosts.format(consensus, observer), limits, bytes);
         Runnable tickLater = () -> world.partitionLoop().execute(this::tick);
@@ -121,7 +121,7 @@ public final class Partition implements Consensus.Listener {
         long now = world.clock().monotonicNanos();
         WaitingCommand<S> one =
                 new WaitingCommand<>(hosts.of(feature), command, callbacks.safe(onReply), now);
-        takeIn(one, upkeep.room().refusal(command.isOpening(), command.isFreeing()));
+        takeIn(one, upkeep.room().refusal(feature, command));
     }
 
     /**
@@ -135,7 +135,7 @@ public final class Partition implements Consensus.Listener {
         long now = world.clock().monotonicNanos();
         PackedRun<S> run =
                 new PackedRun<>(hosts.of(feature), packed, places, callbacks, onDone, now);
-        takeIn(run, upkeep.room().refusal(false, false));
+        takeIn(run, upkeep.room().refusal(feature, packed));
     }
 
     /** Decides queued commands while more frames may be in flight. */
@@ -274,9 +274,9 @@ public final class Partition implements Consensus.Listener {
 
     @Override
     public void room(boolean enough) {
-        upkeep.onDisk(enough);
+        upkeep.room().onDisk(enough);
         if (!enough) {
-            inbox.clear(Reason.STORAGE_FULL, SpaceGuard.DISK_FULL);
+            inbox.clear(Reason.STORAGE_FULL, Headroom.Shortage.DISK_FULL.detail());
         }
     }
 

@@ -40,20 +40,14 @@ public interface PartitionObserver {
     /** A final file could not be written. A retry follows. */
     default void finalFileFailed(Exception why) {}
 
-    /** The disk has no space for further frames, or has it again. */
-    default void room(boolean enough) {}
-
     /** The committed rows use {@code bytes} of memory. Called whenever that may have changed. */
     default void memory(long bytes) {}
 
     /** Reports a table's committed row count, together with {@link #memory}. */
     default void rows(String table, long count) {}
 
-    /**
-     * A memory shortage has begun or ended. During one, commands are refused, starting with those
-     * that open something.
-     */
-    default void memoryShort(boolean isShort) {}
+    /** The room of the partition, at its start and after each change. */
+    default void headroom(Headroom now) {}
 
     /** Recovery has read up to {@code index} of at least {@code commitIndex} entries. */
     void recovering(long index, long commitIndex);

@@ -1,10 +1,19 @@
 package io.windlass.kernel.partition;
 
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.Priority;
+import io.windlass.kernel.packed.PackedCommands;
+import io.windlass.kernel.ports.DiskPressure;
+import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.table.Tables;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /**
- * Admission control: refuses commands when the disk or the memory for tables is full.
+ * Admission control: refuses commands when the disk or the memory for tables is full, see {@link
+ * Headroom}.
  *
  * <pre>
  *   memory of the tables   0 ... a half ............... all of it
@@ -12,8 +21,6 @@ import java.util.Optional;
  * </pre>
  */
 final class SpaceGuard {
-    static final String DISK_FULL = "cannot write to the data directory: the disk is full";
-
     /** The memory of an id, including its index slot. */
     private static final int ID_BYTES = 64;
 
@@ -21,14 +28,19 @@ final class SpaceGuard {
     private static final int FILE_ROWS_MIN = 1_024;
 
     private final Limits.State limits;
-    private boolean onDisk = true;
+    private final MemoryPool pool;
+    private final TenantShares shares;
+    private final PartitionObserver observer;
+    private Headroom headroom;
     private long tableBytes;
-    private long lastingBytes;
-    private boolean isSealing;
-    private boolean isShort;
 
-    SpaceGuard(Limits.State limits) {
-        this.limits = limits;
+    SpaceGuard(Limits limits, TenantShares shares, PartitionObserver observer) {
+        this.limits = limits.state();
+        this.pool = limits.budget().tables();
+        this.shares = shares;
+        this.observer = observer;
+        this.headroom = Headroom.ample(pool.name());
+        observer.headroom(headroom);
     }
 
     /**
@@ -36,22 +48,32 @@ final class SpaceGuard {
      *
      * @param sealing whether an archive file is being written, after which rows can be evicted
      */
-    void measure(Tables tables, boolean sealing, PartitionObserver observer) {
+    void measure(Tables tables, boolean sealing) {
         tableBytes = tables.memoryBytes();
-        lastingBytes = tableBytes - tables.ageing().memoryBytes();
-        isSealing = sealing;
+        long lastingBytes = tableBytes - tables.ageing().memoryBytes();
         observer.memory(tableBytes);
         tables.count(observer::rows);
-        boolean wasShort = isShort;
-        isShort = refusal(true, false).isPresent() && onDisk;
-        if (isShort != wasShort) {
-            observer.memoryShort(isShort);
-        }
+        shares.measured(lastingBytes);
+        Headroom.Fill fill =
+                isFull() && !sealing ? Headroom.Fill.FULL : Headroom.Fill.of(lastingBytes, limits);
+        note(headroom.hasLogRoom(), headroom.disk(), fill);
     }
 
     /** Records whether the disk has space for further frames. */
     void onDisk(boolean enough) {
-        onDisk = enough;
+        note(enough, headroom.disk(), headroom.tables());
+    }
+
+    void onDisk(DiskPressure pressure) {
+        note(headroom.hasLogRoom(), pressure, headroom.tables());
+    }
+
+    private void note(boolean hasLogRoom, DiskPressure disk, Headroom.Fill tables) {
+        Headroom now = new Headroom(pool.name(), hasLogRoom, disk, tables);
+        if (!now.equals(headroom)) {
+            headroom = now;
+            observer.headroom(now);
+        }
     }
 
     /** Whether ids are evicted as soon as they are archived. */
@@ -73,24 +95,27 @@ final class SpaceGuard {
         return (int) Math.min(limits.ids().sealed(), Math.max(FILE_ROWS_MIN, fitting));
     }
 
-    /**
-     * The reason why a command cannot be admitted, empty if it can; see {@code Command.isOpening}.
-     */
-    Optional<String> refusal(boolean isOpening, boolean isFreeing) {
-        if (!onDisk) {
-            return Optional.of(DISK_FULL);
+    /** The reason why a command cannot be admitted, empty if it can. */
+    Optional<String> refusal(Feature<?> feature, Command<?> command) {
+        return command.isFreeing() && headroom.hasLogRoom()
+                ? Optional.empty()
+                : refusal(feature.priority(), command.isOpening(), command::chargedTenant);
+    }
+
+    /** The reason why packed commands cannot be admitted, empty if they can. */
+    Optional<String> refusal(Feature<?> feature, PackedCommands<?> packed) {
+        return refusal(feature.priority(), false, packed::chargedTenant);
+    }
+
+    /** A tenant beyond its share still moves money, and finishes the payments it has begun. */
+    private Optional<String> refusal(
+            Priority priority, boolean isOpening, Supplier<OptionalInt> tenant) {
+        Optional<String> why =
+                headroom.shortage(priority, isOpening).map(Headroom.Shortage::detail);
+        if (why.isPresent() || !shares.exist() || !(isOpening || priority == Priority.NORMAL)) {
+            return why;
         }
-        if (isFreeing) {
-            return Optional.empty();
-        }
-        if (isFull() && !isSealing) {
-            return Optional.of(
-                    "the memory for tables is full, see memory.tables; nothing was executed");
-        }
-        return isOpening && lastingBytes >= limits.openingBytes()
-                ? Optional.of(
-                        "the memory for tables is nearly full, see memory.tables: nothing"
-                                + " new can be opened")
-                : Optional.empty();
+        OptionalInt charged = tenant.get();
+        return charged.isPresent() ? shares.refusal(charged.getAsInt()) : why;
     }
 }

@@ -22,7 +22,7 @@ final class Upkeep {
 
     private final Tables tables;
     private final Consensus consensus;
-    private final PartitionObserver observer;
+    private final TenantShares shares;
     private final SpaceGuard room;
     private final Archivist archivist;
     private final SnapshotSchedule schedule;
@@ -34,7 +34,7 @@ final class Upkeep {
 
     Upkeep(
             PartitionPorts world,
-            Limits.State limits,
+            Limits all,
             LogReader reader,
             Tables tables,
             FeatureStates hosts,
@@ -42,8 +42,9 @@ final class Upkeep {
             PartitionObserver observer) {
         this.tables = tables;
         this.consensus = consensus;
-        this.observer = observer;
-        this.room = new SpaceGuard(limits);
+        Limits.State limits = all.state();
+        this.shares = new TenantShares(world, tables, all, observer);
+        this.room = new SpaceGuard(all, shares, observer);
         String directory = reader.settings().directory();
         Archive archive = new Archive(world.disk(), directory, limits.filterBytes());
         this.archivist =
@@ -114,7 +115,7 @@ final class Upkeep {
 
     /** Records the memory use of committed rows. */
     void measure() {
-        room.measure(tables, archivist.isSealing(), observer);
+        room.measure(tables, archivist.isSealing());
     }
 
     /**
@@ -150,19 +151,15 @@ final class Upkeep {
     void sweep() {
         keeping.sweep();
         care.sweep();
+        shares.sweep();
     }
 
     /** Closes all files. */
     void close() {
         keeping.close();
         care.close();
+        shares.close();
 
         archivist.close();
-    }
-
-    /** Records whether the disk has space for more frames. */
-    void onDisk(boolean enough) {
-        room.onDisk(enough);
-        observer.room(enough);
     }
 }

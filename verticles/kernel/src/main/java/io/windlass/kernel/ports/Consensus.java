@@ -151,6 +151,9 @@ public interface Consensus {
          */
         void room(boolean enough);
 
+        /** Reports the use of the disk's reserve, which is assumed to be none initially. */
+        default void pressure(DiskPressure pressure) {}
+
         /** One sync made {@code bytes} bytes durable and took {@code nanos}. For meters only. */
         default void synced(long bytes, long nanos) {}
 

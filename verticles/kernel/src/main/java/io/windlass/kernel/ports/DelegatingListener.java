@@ -57,6 +57,11 @@ public class DelegatingListener implements Consensus.Listener {
     }
 
     @Override
+    public void pressure(DiskPressure pressure) {
+        listener.pressure(pressure);
+    }
+
+    @Override
     public void synced(long bytes, long nanos) {
         listener.synced(bytes, nanos);
     }

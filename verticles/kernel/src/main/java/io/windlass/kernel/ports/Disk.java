@@ -71,4 +71,9 @@ public interface Disk extends ReadableDisk {
      * whether they can be written without using up the last free space.
      */
     boolean hasRoom(long bytes) throws IOException;
+
+    /** The use of the disk's reserve. Cheap enough for every frame. */
+    default DiskPressure pressure() throws IOException {
+        return DiskPressure.NONE;
+    }
 }

@@ -29,4 +29,9 @@ public interface DiskFile extends DiskReader {
 
     /** Makes everything written so far durable (fdatasync). */
     void sync() throws IOException;
+
+    /** The bytes from the start that are filled, so that writes below them need no free space. */
+    default long preparedBytes() {
+        return bytes();
+    }
 }

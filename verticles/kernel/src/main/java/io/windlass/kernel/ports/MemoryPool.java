@@ -18,13 +18,13 @@ public final class MemoryPool {
     private final String name;
     private final long limit;
     private final Optional<MemoryPool> parent;
-    private final IntUnaryOperator tenantPercent;
+    private final Optional<IntUnaryOperator> tenantPercent;
     private final Map<Integer, MemoryPool> tenants = new ConcurrentHashMap<>();
     private final AtomicLong used = new AtomicLong();
 
     /** Creates a part of which any tenant may take all. */
     public MemoryPool(String name, long limit) {
-        this(name, limit, tenant -> WHOLE_PERCENT);
+        this(name, limit, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -34,11 +34,14 @@ public final class MemoryPool {
      * @param tenantPercent the share of the limit that a tenant may take
      */
     public MemoryPool(String name, long limit, IntUnaryOperator tenantPercent) {
-        this(name, limit, Optional.empty(), tenantPercent);
+        this(name, limit, Optional.empty(), Optional.of(tenantPercent));
     }
 
     private MemoryPool(
-            String name, long limit, Optional<MemoryPool> parent, IntUnaryOperator tenantPercent) {
+            String name,
+            long limit,
+            Optional<MemoryPool> parent,
+            Optional<IntUnaryOperator> tenantPercent) {
         this.name = name;
         this.limit = limit;
         this.parent = parent;
@@ -59,7 +62,7 @@ public final class MemoryPool {
 
     /** The limit of a tenant's share in bytes. */
     public long limitOf(int tenant) {
-        int percent = tenantPercent.applyAsInt(tenant);
+        int percent = tenantPercent.map(one -> one.applyAsInt(tenant)).orElse(WHOLE_PERCENT);
         return percent == WHOLE_PERCENT ? limit : limit / WHOLE_PERCENT * percent;
     }
 
@@ -79,6 +82,16 @@ public final class MemoryPool {
         if (parent.isPresent()) {
             parent.get().acquire(bytes);
         }
+    }
+
+    /** Counts {@code bytes} for this share alone, because its part has them already. */
+    public void attribute(long bytes) {
+        used.addAndGet(bytes);
+    }
+
+    /** Whether tenants may have limits below the whole. */
+    public boolean hasTenantShares() {
+        return tenantPercent.isPresent();
     }
 
     /** Returns acquired bytes. */
@@ -112,13 +125,21 @@ public final class MemoryPool {
             return parent.get().shortage();
         }
         boolean isOfTenant = parent.filter(whole -> whole.tenants.containsValue(this)).isPresent();
+        return isOfTenant
+                ? shortageOfTenant()
+                : usedUp("the memory") + "its part in memory.parts, or the heap";
+    }
+
+    /** The reason for a refusal by the limit of a tenant's share. */
+    public String shortageOfTenant() {
+        return usedUp("this tenant's share of the memory") + "it in memory.tenants";
+    }
+
+    private String usedUp(String subject) {
         return String.format(
                 Locale.ROOT,
-                isOfTenant
-                        ? "this tenant's share of the memory for %s is used up (%.1f MB): raise it"
-                                + " in memory.tenants"
-                        : "the memory for %s is used up (%.1f MB): raise its part in memory.parts,"
-                                + " or the heap",
+                "%s for %s is used up (%.1f MB): raise ",
+                subject,
                 name,
                 limit / MEGABYTE);
     }

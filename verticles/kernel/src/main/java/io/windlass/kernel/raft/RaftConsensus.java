@@ -10,6 +10,7 @@ import io.windlass.kernel.log.LogRecovery;
 import io.windlass.kernel.log.LogStart;
 import io.windlass.kernel.log.SegmentedLog;
 import io.windlass.kernel.ports.Consensus;
+import io.windlass.kernel.ports.DiskPressure;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.ports.StartPoint;
 import java.io.IOException;
@@ -30,6 +31,9 @@ public final class RaftConsensus implements Consensus {
 
     /** More frames than a partition proposes before it learns that the disk is full. */
     private static final int RESERVED_FRAMES = 3;
+
+    /** Space for the frames of commands that free room, more than a step of preallocation. */
+    private static final long FREEING_BYTES = 2L << 20;
 
     private static final long LOOK_NANOS = 250_000_000L;
 
@@ -55,6 +59,7 @@ public final class RaftConsensus implements Consensus {
     private int outstanding;
     private long snapshotAt;
     private boolean roomy = true;
+    private DiskPressure pressure = DiskPressure.NONE;
     private boolean looksAgain;
     private boolean readAll;
     private boolean failed;
@@ -284,7 +289,12 @@ public final class RaftConsensus implements Consensus {
             roomy = enough;
             notices.add(listener -> listener.room(enough));
         }
-        if (!enough && !looksAgain) {
+        DiskPressure now = pressure();
+        if (now != pressure) {
+            pressure = now;
+            notices.add(listener -> listener.pressure(now));
+        }
+        if ((!enough || now != DiskPressure.NONE) && !looksAgain) {
             looksAgain = true;
             tasks.after(LOOK_NANOS, () -> looksAgain = false);
         }
@@ -293,6 +303,15 @@ public final class RaftConsensus implements Consensus {
             snapshotAt = log.written();
             replica.get().mark();
         }
+    }
+
+    /** Preallocated space is the log's own, so the wallet uses it however full the disk is. */
+    private DiskPressure pressure() throws IOException {
+        DiskPressure ofDisk = world.disk().pressure();
+        long needed = (long) RESERVED_FRAMES * settings.log().frameBytesMax() + FREEING_BYTES;
+        return ofDisk == DiskPressure.CRITICAL && log.preparedBytes() > needed
+                ? DiskPressure.HIGH
+                : ofDisk;
     }
 
     private void fail(Throwable cause) {

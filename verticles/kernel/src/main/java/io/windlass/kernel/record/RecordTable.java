@@ -11,6 +11,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -94,6 +95,27 @@ public final class RecordTable<K, R> implements RowType<long[]> {
     /** Passes every row of {@code cut} to {@code reader}, in storage order. */
     public void forEach(Cut cut, Consumer<R> reader) {
         cut.forEach(this, one -> reader.accept(record(one, cut::bytes)));
+    }
+
+    @Override
+    public void charge(Cut cut, BiConsumer<Integer, Long> tenantBytes) {
+        if (isAgeing() || !Tenants.exist(row.type())) {
+            return;
+        }
+        cut.forEach(
+                this,
+                one -> {
+                    long[] bytes = {(long) words * Long.BYTES + INDEX_BYTES};
+                    R decoded =
+                            record(
+                                    one,
+                                    reference -> {
+                                        byte[] text = cut.bytes(reference);
+                                        bytes[0] += text.length;
+                                        return text;
+                                    });
+                    tenantBytes.accept(Tenants.of(decoded).orElseThrow(), bytes[0]);
+                });
     }
 
     @Override

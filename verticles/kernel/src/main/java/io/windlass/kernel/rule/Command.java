@@ -1,6 +1,7 @@
 package io.windlass.kernel.rule;
 
 import io.windlass.base.wire.Sink;
+import java.util.OptionalInt;
 
 /**
  * A request to change state, which may be refused.
@@ -27,6 +28,11 @@ public interface Command<S> {
      */
     default boolean isFreeing() {
         return false;
+    }
+
+    /** The tenant whose share of the memory has the rows that the command adds, if it names one. */
+    default OptionalInt chargedTenant() {
+        return OptionalInt.empty();
     }
 
     /** The approximate memory use while the command is queued, in bytes. */

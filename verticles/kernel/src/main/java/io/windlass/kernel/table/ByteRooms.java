@@ -30,6 +30,7 @@ final class ByteRooms {
 
     private long end;
     private long blocks;
+    private long freeBytes;
 
     /** The high-water mark: the offset after the last byte ever allocated. */
     long end() {
@@ -90,8 +91,14 @@ final class ByteRooms {
     void clear() {
         byPosition.clear();
         blocks = 0;
+        freeBytes = 0;
         bySize.clear();
         end = 0;
+    }
+
+    /** The size of all free blocks. */
+    long freeBytes() {
+        return freeBytes;
     }
 
     long memoryBytes() {
@@ -116,6 +123,7 @@ final class ByteRooms {
     private void add(long from, long to) {
         if (from < to) {
             blocks++;
+            freeBytes += to - from;
             byPosition.add(from << SIZE_BITS | (to - from));
             bySize.add((to - from) << POSITION_BITS | from);
         }
@@ -123,6 +131,7 @@ final class ByteRooms {
 
     private void removeBlock(long at, int size) {
         blocks--;
+        freeBytes -= size;
         byPosition.remove(at << SIZE_BITS | size);
         bySize.remove((long) size << POSITION_BITS | at);
     }

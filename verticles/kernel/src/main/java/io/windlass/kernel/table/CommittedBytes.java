@@ -187,9 +187,10 @@ final class CommittedBytes implements ByteStore {
         digest = 0;
     }
 
-    /** The memory held, in bytes. */
+    /** The memory held, in bytes, without the free blocks that new strings will reuse. */
     long memoryBytes() {
-        return (end + CHUNK - 1) / CHUNK * CHUNK + rooms.memoryBytes();
+        long held = (end + CHUNK - 1) / CHUNK * CHUNK;
+        return Math.max(0, held - rooms.freeBytes()) + rooms.memoryBytes();
     }
 
     /** Adds a loaded chunk's strings to the digest and its free blocks to the allocator. */

@@ -189,7 +189,11 @@ final class HashedIndex implements RowIndex {
         }
         System.arraycopy(slots, slot + 1, slots, slot, end - slot - 1);
         slots[end - 1] = 0;
-        counts[hash >>> PART_SHIFT]--;
+        int part = hash >>> PART_SHIFT;
+        counts[part]--;
+        if (slots.length > SLOTS_MIN && counts[part] * 8L < slots.length) {
+            grow(part, Math.max(SLOTS_MIN, slots.length / 2));
+        }
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.windlass.kernel.table;
 
+import java.util.function.BiConsumer;
+
 /**
  * The type of a table: its name and the layout of its rows.
  *
@@ -14,6 +16,9 @@ public interface RowType<R> {
      * table.
      */
     int NUMBER_BITS = 52;
+
+    /** The memory of a row in a hash index, on average. */
+    int INDEX_BYTES = 12;
 
     /** The table's name, unique in its partition, lower case with hyphens; never changed. */
     String name();
@@ -67,4 +72,10 @@ public interface RowType<R> {
 
     /** Reads back what {@link #write} wrote. */
     R read(long[] words, int at);
+
+    /**
+     * Reports the memory of this table's rows in {@code cut} by tenant, with their texts and index
+     * slots. Tables that do not grow with a tenant's data report nothing. Any thread.
+     */
+    default void charge(Cut cut, BiConsumer<Integer, Long> tenantBytes) {}
 }

@@ -66,6 +66,11 @@ public final class Tables {
         };
     }
 
+    /** The types of all tables. Any thread. */
+    public List<RowType<?>> types() {
+        return all.stream().<RowType<?>>map(Table::type).toList();
+    }
+
     /** The tables whose oldest rows are evicted to files. */
     public Ageing ageing() {
         return ageing;

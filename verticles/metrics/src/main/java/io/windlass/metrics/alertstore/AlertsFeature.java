@@ -4,6 +4,7 @@ import io.windlass.kernel.effect.RoundCall;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.RecordEndpoint;
@@ -26,6 +27,11 @@ public final class AlertsFeature implements Feature<Alerts> {
     @Override
     public String group() {
         return "metrics";
+    }
+
+    @Override
+    public Priority priority() {
+        return Priority.HIGH;
     }
 
     @Override

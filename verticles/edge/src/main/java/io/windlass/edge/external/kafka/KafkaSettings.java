@@ -14,6 +14,10 @@ import java.util.Map;
 public record KafkaSettings(String servers, String topic, Map<String, String> properties) {
     private static final String TEXT = "org.apache.kafka.common.serialization.StringSerializer";
 
+    /** Kafka's defaults, 32 MiB for a producer and 50 MiB for a fetch, would fill a small heap. */
+    private static final Map<String, String> BUFFERS =
+            Map.of("buffer.memory", "4194304", "fetch.max.bytes", "2097152");
+
     /** Returns a copy for another topic. */
     public KafkaSettings withTopic(String other) {
         return new KafkaSettings(servers, other, properties);
@@ -55,7 +59,8 @@ public record KafkaSettings(String servers, String topic, Map<String, String> pr
                 .endsWith("SSL")) {
             PlaintextCheck.run(servers);
         }
-        Map<String, String> all = new HashMap<>(properties);
+        Map<String, String> all = new HashMap<>(BUFFERS);
+        all.putAll(properties);
         all.putAll(own);
         all.put("bootstrap.servers", servers);
         return all;

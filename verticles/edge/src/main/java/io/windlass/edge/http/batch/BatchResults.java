@@ -157,6 +157,11 @@ public final class BatchResults {
             out.writeFieldName(OUTCOME);
             out.writeString(ProblemKind.NOT_EXECUTED);
         }
+        // The code alone does not tell memory from disk.
+        if (answer instanceof Unavailable full
+                && full.reason() == Unavailable.Reason.STORAGE_FULL) {
+            out.writeStringField("detail", full.detail());
+        }
         if (answer instanceof Malformed malformed) {
             Problem.errors(malformed).write(new JsonWriter(out));
         }

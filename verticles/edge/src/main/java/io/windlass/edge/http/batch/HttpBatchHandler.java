@@ -47,7 +47,7 @@ public record HttpBatchHandler<S>(
                 BatchEndpoint.of(feature, endpoint, verb, service),
                 Permission.of(feature.access(), verb.item()),
                 new HttpGate(shared.callers()),
-                new BodyLimit(BatchLimits.DEFAULT.bodyBytesMax(), shared.bodies()),
+                new BodyLimit(BatchLimits.DEFAULT.bodyBytesMax(), shared.bodies(feature)),
                 heavy,
                 shared.meters().of(endpoint.method() + " " + endpoint.path(), service));
     }

@@ -37,7 +37,7 @@ public record EndpointHandler<S>(
                 EndpointCall.of(feature, endpoint, service),
                 new HttpGate(shared.callers()),
                 shared.meters().of(endpoint.method() + " " + endpoint.path(), service),
-                new BodyLimit(max, shared.bodies()),
+                new BodyLimit(max, shared.bodies(feature)),
                 ListedRows.Shape.of(endpoint));
     }
 

@@ -117,7 +117,9 @@ public final class BodyCollector implements Handler<Buffer> {
                     Problem.of(
                             new Unavailable(
                                     Unavailable.Reason.OVERLOADED,
-                                    "too many large requests: send the same one again")));
+                                    "too many large requests: send the same one again;"
+                                            + " if it lasts, "
+                                            + limit.room().shortage())));
             return false;
         }
         reservedBytes = bytes;

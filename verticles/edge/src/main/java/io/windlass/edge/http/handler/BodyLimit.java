@@ -14,6 +14,11 @@ public record BodyLimit(int bytesMax, MemoryPool room) {
     /** For requests without a body. */
     public static final BodyLimit NONE = new BodyLimit(NO_BODY, new MemoryPool("requests", 0));
 
+    /** A body that can never fit the budget is too large, and no retry helps. */
+    public BodyLimit {
+        bytesMax = (int) Math.min(bytesMax, room.limit());
+    }
+
     boolean isNone() {
         return bytesMax == NO_BODY;
     }

@@ -4,6 +4,8 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.listener.OpenConnections;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.ports.MemoryPool;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +17,8 @@ import java.util.List;
  * @param meters the request meters
  * @param callers authenticates clients
  * @param connections counts open connections
- * @param bodies the memory budget for request bodies
+ * @param bodies the memory for request bodies, without the reserve of the wallet
+ * @param allBodies the same with the reserve
  * @param more handlers that belong to no feature
  */
 public record SharedHttp(
@@ -24,7 +27,10 @@ public record SharedHttp(
         Callers callers,
         OpenConnections connections,
         MemoryPool bodies,
+        MemoryPool allBodies,
         List<DescribedHandler> more) {
+    /** The largest batch of transfers. */
+    private static final long RESERVE_MIN = 4 << 20;
 
     /**
      * Creates the state and registers its meters.
@@ -44,14 +50,27 @@ public record SharedHttp(
         Gauge.builder("windlass.http.body.bytes", bodies, MemoryPool::used)
                 .description("Memory that buffers incomplete request bodies and frames")
                 .register(registry);
+        long reserve = Math.min(bodies.limit() / 2, Math.max(RESERVE_MIN, bodies.limit() / 4));
         return new SharedHttp(
-                registry, new HttpMeters(registry), callers, connections, bodies, List.of());
+                registry,
+                new HttpMeters(registry),
+                callers,
+                connections,
+                bodies.share(bodies.limit() - reserve),
+                bodies,
+                List.of());
     }
 
     /** Returns a copy with {@code handlers} added. */
     public SharedHttp with(List<DescribedHandler> handlers) {
         List<DescribedHandler> all = new ArrayList<>(more);
         all.addAll(handlers);
-        return new SharedHttp(registry, meters, callers, connections, bodies, List.copyOf(all));
+        return new SharedHttp(
+                registry, meters, callers, connections, bodies, allBodies, List.copyOf(all));
+    }
+
+    /** The memory for the bodies of a feature's requests. */
+    public MemoryPool bodies(Feature<?> feature) {
+        return feature.priority() == Priority.LEDGER ? allBodies : bodies;
     }
 }

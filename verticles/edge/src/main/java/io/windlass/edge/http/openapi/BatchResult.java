@@ -22,6 +22,7 @@ final class BatchResult {
                             Shapes.words(List.of("SUCCEEDED", "REJECTED", "PENDING", "MALFORMED"))),
                     Member.of("http_status", new Result.Value(FieldTypes.whole(200, 599), "200")),
                     Member.of("code", Shapes.text("overloaded")).sometimes(),
+                    Member.of("detail", Shapes.text("the disk is full")).sometimes(),
                     Member.of("position", Shapes.position()).usually(),
                     Member.of("replayed", Shapes.flag(true)).sometimes(),
                     Member.of("outcome", Shapes.words(List.of("not-executed"))).sometimes(),

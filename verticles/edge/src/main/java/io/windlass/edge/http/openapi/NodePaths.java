@@ -10,8 +10,11 @@ final class NodePaths {
             List.of(
                     path("GET /health/live", "Liveness probe: answers 200 while the process runs"),
                     path(
-                            "GET /health/ready",
-                            "Readiness probe: answers 200 when the node serves requests, else 503"),
+                                    "GET /health/ready",
+                                    "Readiness probe: answers 200 when the node serves requests,"
+                                            + " else 503;"
+                                            + " with a system, 507 while that refuses writes")
+                            .may("system"),
                     path(
                             "GET /v1/info",
                             "Reads version, groups, partitions and limits of the node"),

@@ -2,6 +2,7 @@ package io.windlass.edge.http.pages;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.http.connection.Connections;
 import io.windlass.edge.http.handler.MediaTypes;
@@ -10,6 +11,7 @@ import io.windlass.edge.http.handler.Routes;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.request.Problem;
+import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.Feature;
@@ -19,7 +21,6 @@ import java.util.Optional;
 /** The public pages of every node. Used on event loops. */
 public final class NodePages {
     private static final Document LIVE = out -> out.text("status", "live");
-    private static final Document READY = out -> out.text("status", "ready");
 
     /** The console's content security policy: it loads only same-origin resources. */
     private static final String OWN_FILES_ONLY = "default-src 'self'";
@@ -40,7 +41,7 @@ public final class NodePages {
         status.console().forEach(asset -> add(handlers, asset.path(), page(asset)));
         handlers.add("GET", "/v1/console/live", new LiveHandler(vertx, status, connections));
         add(handlers, "/health/live", response -> json(response, LIVE));
-        add(handlers, "/health/ready", this::ready);
+        handlers.add("GET", "/health/ready", (request, values, startNanos) -> ready(request));
         add(handlers, "/v1/info", response -> json(response, status.info()));
         add(handlers, "/metrics", this::metrics);
         new GuardedPages(status, shared.callers()).addTo(handlers);
@@ -58,13 +59,44 @@ public final class NodePages {
         };
     }
 
-    private void ready(HttpServerResponse response) {
-        Optional<Unavailable> trouble = status.trouble();
+    /**
+     * A system that refuses writes leaves the node ready: a load balancer would otherwise take away
+     * the wallet too, and the way to delete data. A probe for one system names it.
+     */
+    private void ready(HttpServerRequest request) {
+        List<String> asked = request.params().getAll("system");
+        List<NodeStatus.RefusedWrites> refused = status.refusedWrites();
+        Optional<Problem> trouble =
+                status.trouble().map(Problem::of).or(() -> troubleOf(asked, refused));
         if (trouble.isPresent()) {
-            Responder.send(response, Problem.of(trouble.get()));
-        } else {
-            json(response, READY);
+            Responder.send(request.response(), trouble.get());
+            return;
         }
+        json(
+                request.response(),
+                out -> {
+                    out.text("status", "ready");
+                    if (!refused.isEmpty()) {
+                        out.list("refusing_writes", refused);
+                    }
+                });
+    }
+
+    private Optional<Problem> troubleOf(
+            List<String> systems, List<NodeStatus.RefusedWrites> refused) {
+        if (!status.systems().containsAll(systems)) {
+            String known = String.join(", ", status.systems());
+            return Optional.of(
+                    Problem.of(ProblemKind.NOT_FOUND, "the systems of this node are " + known));
+        }
+        return refused.stream()
+                .filter(one -> systems.contains(one.system()))
+                .findFirst()
+                .map(
+                        one ->
+                                Problem.of(
+                                        new Unavailable(
+                                                Unavailable.Reason.STORAGE_FULL, one.detail())));
     }
 
     /** Scrapes on a worker, because rendering all series takes milliseconds. */

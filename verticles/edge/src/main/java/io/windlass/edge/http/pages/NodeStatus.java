@@ -3,6 +3,7 @@ package io.windlass.edge.http.pages;
 import io.vertx.core.Future;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.answer.Unavailable;
 import java.util.List;
 import java.util.Optional;
@@ -59,4 +60,29 @@ public interface NodeStatus {
 
     /** The reason why the node cannot serve yet or any more; empty when it is ready. */
     Optional<Unavailable> trouble();
+
+    /** The systems that the node serves. */
+    default List<String> systems() {
+        return List.of();
+    }
+
+    /** The systems that refuse some or all writes, while the node is ready for all else. */
+    default List<RefusedWrites> refusedWrites() {
+        return List.of();
+    }
+
+    /**
+     * A system that refuses writes.
+     *
+     * @param resource {@code disk} or {@code memory}
+     * @param detail a sentence with the remedy
+     */
+    record RefusedWrites(String system, String resource, String detail) implements Document {
+        @Override
+        public void write(DocumentWriter out) {
+            out.text("system", system);
+            out.text("resource", resource);
+            out.text("detail", detail);
+        }
+    }
 }

@@ -49,7 +49,7 @@ public record PageHandler<S>(
                 new HttpGate(shared.callers()),
                 shared.meters().of(page.method() + " " + page.path(), service),
                 page.method().hasBody()
-                        ? new BodyLimit(Page.BODY_BYTES_MAX, shared.bodies())
+                        ? new BodyLimit(Page.BODY_BYTES_MAX, shared.bodies(feature))
                         : BodyLimit.NONE);
     }
 

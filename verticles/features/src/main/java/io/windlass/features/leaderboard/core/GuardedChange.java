@@ -8,6 +8,7 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * A compare-and-set: applies a change only if all members still have their expected scores. Only
@@ -61,6 +62,16 @@ public record GuardedChange(MemberChange change, List<Expected> expected)
         change.write(sink);
         sink.u32(expected.size());
         expected.forEach(one -> one.write(sink));
+    }
+
+    @Override
+    public boolean isFreeing() {
+        return change.isFreeing();
+    }
+
+    @Override
+    public OptionalInt chargedTenant() {
+        return change.chargedTenant();
     }
 
     @Override

@@ -21,6 +21,11 @@ import java.util.Optional;
 public record RemoveMembers(int tenant, String leaderboard, List<Player> players)
         implements MemberChange {
     @Override
+    public boolean isFreeing() {
+        return true;
+    }
+
+    @Override
     public void write(Sink sink) {
         sink.u32(tenant).text(leaderboard).u32(players.size());
         players.forEach(player -> sink.text(player.user()));

@@ -22,6 +22,11 @@ import java.util.Optional;
 public record RevokeScores(
         Player player, @Width(4) long season, long from, String reason, Held then, long revokedAt)
         implements LeaderboardCommand {
+    @Override
+    public boolean isFreeing() {
+        return true;
+    }
+
     /** The key of the user in that season. */
     Id128 member() {
         return Leaderboard.member(player.member(), season);

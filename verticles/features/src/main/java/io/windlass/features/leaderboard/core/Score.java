@@ -1,7 +1,11 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.RowType;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * The row of a member of a leaderboard.
@@ -38,6 +42,10 @@ record Score(
     static final long SEASONS_MAX = (1 << 24) - 1;
 
     private static final long NEVER = 0;
+
+    /** The memory of a member in the ranks. */
+    private static final int RANK_BYTES = 8;
+
     private static final int REFERENCE_BITS = 40;
     private static final long REFERENCE_MASK = (1L << REFERENCE_BITS) - 1;
 
@@ -80,6 +88,29 @@ record Score(
         @Override
         public String name() {
             return "leaderboard-scores";
+        }
+
+        @Override
+        public void charge(Cut cut, BiConsumer<Integer, Long> tenantBytes) {
+            Map<Long, Long> seasonBefore = new HashMap<>();
+            cut.forEach(Season.ROWS, one -> seasonBefore.put(one.number(), (long) one.before()));
+            Map<Long, Integer> tenants = new HashMap<>();
+            cut.forEach(
+                    Leaderboard.ROWS,
+                    board -> {
+                        for (long season = board.season();
+                                season > 0;
+                                season = seasonBefore.getOrDefault(season, 0L)) {
+                            tenants.put(season, board.tenant());
+                        }
+                    });
+            long rowBytes = (long) words() * Long.BYTES + INDEX_BYTES + RANK_BYTES;
+            cut.forEach(
+                    this,
+                    row ->
+                            tenantBytes.accept(
+                                    tenants.getOrDefault(row.season, 0),
+                                    rowBytes + cut.bytes(row.userReference).length));
         }
 
         @Override

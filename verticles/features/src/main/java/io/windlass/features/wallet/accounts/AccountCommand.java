@@ -174,6 +174,11 @@ public sealed interface AccountCommand extends WalletCommand {
     @Message(value = 0x0115, format = 2)
     record SetMetadata(Target target, Metadata metadata) implements AccountCommand {
         @Override
+        public boolean isOpening() {
+            return true;
+        }
+
+        @Override
         public int bytes() {
             return Metadata.COMMAND_BYTES;
         }

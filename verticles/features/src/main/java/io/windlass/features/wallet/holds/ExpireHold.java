@@ -17,6 +17,11 @@ import java.util.Optional;
 @Message(value = 0x0113, format = 2)
 public record ExpireHold(Hold.Id hold) implements WalletCommand {
     @Override
+    public boolean isFreeing() {
+        return true;
+    }
+
+    @Override
     public Outcome<Wallets> decide(Wallets state, Moment moment) {
         Optional<Hold> found = Holds.of(state).find(hold).filter(one -> one.isOver(moment));
         return found.isPresent()

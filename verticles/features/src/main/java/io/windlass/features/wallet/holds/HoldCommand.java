@@ -353,6 +353,11 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
     @Message(value = 0x0112, format = 2)
     record VoidHold(Target target, CommandId id) implements HoldCommand {
         @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
         public Outcome<Wallets> decide(Wallets state, Hold hold) {
             return Outcome.logged(new HoldEvent.HoldVoided(this, Release.of(state, hold)));
         }

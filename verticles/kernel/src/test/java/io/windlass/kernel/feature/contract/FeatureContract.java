@@ -12,6 +12,7 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.table.SavedTables;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>messages survive encoding and decoding, and their numbers are unique
  *   <li>reads change nothing
+ *   <li>a delete is admitted when there is no room for other commands
  *   <li>an accepted answer has a kind and the members that its endpoint declares
  *   <li>a logged event's cause, decided again on the rows before it, has the same outcome
  *   <li>an id has one outcome, and a repeated request gets exactly the first answer
@@ -282,7 +284,10 @@ public final class FeatureContract {
     private static <S> Optional<Answer> answer(
             LiveRun<S> live, RequestGenerator generator, Endpoint<S> endpoint) {
         if (endpoint.verb() instanceof Verb.Submit<S> submit) {
-            return generator.command(endpoint, submit, live.shared()).map(live::submit);
+            Optional<Command<S>> command = generator.command(endpoint, submit, live.shared());
+            boolean deletes = endpoint.method() == Endpoint.Method.DELETE;
+            command.ifPresent(one -> assertTrue(!deletes || one.isFreeing(), endpoint::path));
+            return command.map(live::submit);
         }
         var request = generator.request(endpoint, live.shared());
         if (endpoint.verb() instanceof Verb.Prepare<S> prepare) {

@@ -1,0 +1,144 @@
+package io.windlass.server;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.windlass.edge.disk.DiskBudget;
+import io.windlass.edge.http.pages.NodeStatus.RefusedWrites;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.Priority;
+import io.windlass.kernel.partition.Headroom;
+import io.windlass.kernel.partition.Headroom.Shortage;
+import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.server.config.NodeConfig;
+import io.windlass.server.config.PartitionGroup;
+import io.windlass.server.config.Systems;
+import io.windlass.server.partitions.NodePartitions;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Shows the budgets of memory and disk, and the systems that they refuse. Any thread.
+ *
+ * @param seriesRefusal the reason why new series are refused for lack of memory, if they are
+ */
+record NodeBudget(
+        NodeConfig config,
+        DiskBudget disk,
+        List<Feature<?>> features,
+        NodePartitions partitions,
+        Supplier<Optional<String>> seriesRefusal) {
+    /** Whether the systems that keep files outside the logs may write. */
+    static boolean hasDiskRoom(NodePartitions partitions) {
+        return diskShortage(partitions, Priority.NORMAL).isEmpty();
+    }
+
+    /** The group of money always exists, so it watches the disk for those that do not yet. */
+    private static Optional<Shortage> diskShortage(NodePartitions partitions, Priority priority) {
+        return partitions.headrooms(PartitionGroup.MONEY).stream()
+                .flatMap(room -> room.diskShortage(priority).stream())
+                .findFirst();
+    }
+
+    /** The systems that refuse some or all writes on this node. */
+    List<RefusedWrites> refused() {
+        return config.systems().on().stream()
+                .flatMap(
+                        system ->
+                                shortage(system)
+                                        .map(
+                                                why ->
+                                                        new RefusedWrites(
+                                                                system.word(),
+                                                                why.resource(),
+                                                                why.detail()))
+                                        .stream())
+                .toList();
+    }
+
+    private Optional<Shortage> shortage(Systems.Name system) {
+        Optional<Shortage> ofSamples =
+                system == Systems.Name.METRICS
+                        ? diskShortage(partitions, Priority.NORMAL).or(this::seriesShortage)
+                        : Optional.empty();
+        return ofSamples.or(
+                () ->
+                        features.stream()
+                                .filter(feature -> system.isNamed(feature.access().system()))
+                                .flatMap(feature -> shortage(feature).stream())
+                                .findFirst());
+    }
+
+    private Optional<Shortage> seriesShortage() {
+        return seriesRefusal.get().map(detail -> new Shortage(Shortage.MEMORY, detail));
+    }
+
+    private Optional<Shortage> shortage(Feature<?> feature) {
+        List<Headroom> rooms = partitions.headrooms(feature.group());
+        return rooms.stream()
+                .flatMap(room -> room.shortage(feature.priority(), true).stream())
+                .findFirst()
+                .or(() -> diskShortage(partitions, feature.priority()));
+    }
+
+    /** Writes the members of {@code GET /v1/info}. */
+    void write(DocumentWriter out) {
+        out.texts("systems", config.systems().words());
+        out.object(
+                "memory",
+                memory -> {
+                    memory.number("heap_bytes", config.memory().heapBytes());
+                    memory.number("limit_bytes", config.memory().limit());
+                    memory.list("parts", pools().stream().map(NodeBudget::part).toList());
+                });
+        out.object(
+                "disk",
+                space -> {
+                    space.number("free_bytes", disk.freeBytes());
+                    space.number("reserve_bytes", disk.reserveBytes());
+                });
+        out.list("refusing_writes", refused());
+    }
+
+    private static Document part(MemoryPool pool) {
+        return out -> {
+            out.text("name", pool.name());
+            out.number("used_bytes", pool.used());
+            out.number("limit_bytes", pool.limit());
+        };
+    }
+
+    private List<MemoryPool> pools() {
+        return config.memory().pools().values().stream().filter(pool -> pool.limit() > 0).toList();
+    }
+
+    void register(MeterRegistry registry) {
+        for (MemoryPool pool : pools()) {
+            Gauge.builder("windlass_memory_used_bytes", pool::used)
+                    .description("Memory in use in a part of the budget")
+                    .tag("part", pool.name())
+                    .register(registry);
+            Gauge.builder("windlass_memory_limit_bytes", pool::limit)
+                    .description("Limit of a part of the memory budget")
+                    .tag("part", pool.name())
+                    .register(registry);
+        }
+        Gauge.builder("windlass_disk_reserve_bytes", disk::reserveBytes)
+                .description("Free disk space that only money may use")
+                .register(registry);
+        for (Systems.Name system : config.systems().on()) {
+            for (String resource : List.of(Shortage.DISK, Shortage.MEMORY)) {
+                Gauge.builder("windlass_refusing_writes", () -> lacks(system, resource) ? 1 : 0)
+                        .description("1 while a system refuses writes for lack of a resource")
+                        .tags("system", system.word(), "resource", resource)
+                        .register(registry);
+            }
+        }
+    }
+
+    private boolean lacks(Systems.Name system, String resource) {
+        return shortage(system).filter(why -> why.resource().equals(resource)).isPresent();
+    }
+}

@@ -1,0 +1,111 @@
+package io.windlass.server.it.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.edge.access.KeySecret;
+import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The systems that a node serves, and the shares of its tenants. */
+class BudgetIT {
+    private static final int REQUESTS_MAX = 5_000;
+
+    @TempDir private Path data;
+
+    @Test
+    void aSystemThatIsOffHasNoRouteOrFileAndFindsItsDataWhenItIsOnAgain() throws Exception {
+        String topic = "/v1/topics/orders";
+        try (RunningServer server = Launch.on(data).with("systems=wallet,queue").startReady()) {
+            Client http = server.client();
+            http.put(topic, "{}").expect(201);
+            http.put("/v1/accounts/ann", Bodies.account("customer")).expect(201);
+            for (String off :
+                    List.of("/v1/payments", "/v1/hotels/h", "/v1/users/u", "/api/v1/labels")) {
+                http.get(off).expect(404).has("/code", "not-found");
+            }
+            assertFalse(http.get("/openapi.json").body().contains("/v1/leaderboards"));
+            assertEquals("[\"wallet\",\"queue\"]", http.get("/v1/info").json().at("/systems") + "");
+            http.get("/health/ready?system=queue").expect(200);
+            http.get("/health/ready?system=hotel").expect(404);
+            assertFalse(Files.exists(data.resolve("metrics")));
+            assertEquals(0, server.terminate());
+        }
+        try (RunningServer server = Launch.on(data).with("systems=places").startReady()) {
+            server.client().get(topic).expect(404).has("/code", "not-found");
+            server.client().get("/v1/accounts/ann").expect(404).has("/code", "not-found");
+            assertFalse(server.client().get("/metrics").body().contains("partition=\"2001\""));
+            assertEquals(0, server.terminate());
+        }
+        try (RunningServer server = Launch.on(data).startReady()) {
+            server.client().get(topic).expect(200);
+            server.client().get("/v1/accounts/ann").expect(200);
+        }
+    }
+
+    @Test
+    void aTenantBeyondItsShareOpensNothingWhileOthersDoAndItsMoneyMoves() throws Exception {
+        KeySecret greedy = KeySecret.draw(new SecureRandom());
+        KeySecret other = KeySecret.draw(new SecureRandom());
+        Launch launch =
+                Launch.on(data)
+                        .with("memory.tables=40000000")
+                        .with("memory.tenants=7=1%")
+                        .with("http.keys=" + line(greedy, 7) + "," + line(other, 8));
+        try (RunningServer server = launch.startReady()) {
+            Client open = server.client();
+            Client seven = new Client(open.base(), open.http(), greedy.text());
+            Client eight = new Client(open.base(), open.http(), other.text());
+            seven.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
+
+            untilRefused(n -> seven.put("/v1/accounts/a" + n, accountWithMetadata()));
+            eight.put("/v1/accounts/a0", accountWithMetadata()).expect(201);
+            seven.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", "a0", "1", "t")).expect(200);
+
+            seven.post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
+            untilRefused(n -> seven.post("/v1/leaderboards/chess/scores/batch", scores(n)));
+            String cafe = "{\"name\":\"Cafe\",\"latitude\":1,\"longitude\":1}";
+            seven.put("/v1/businesses/cafe", cafe).expect(507);
+            eight.put("/v1/businesses/cafe", cafe).expect(201);
+        }
+    }
+
+    private static void untilRefused(IntFunction<Got> request) {
+        Got refusal =
+                IntStream.range(0, REQUESTS_MAX)
+                        .mapToObj(request)
+                        .filter(got -> got.status() >= 300 || got.body().contains("storage-full"))
+                        .findFirst()
+                        .orElseThrow();
+        assertTrue(refusal.body().contains("this tenant's share"), refusal.body());
+    }
+
+    private static String accountWithMetadata() {
+        return IntStream.range(0, 4)
+                .mapToObj(i -> "\"k" + i + "\":\"" + "v".repeat(200) + "\"")
+                .collect(Collectors.joining(",", "{\"currency\":\"USD\",\"metadata\":{", "}}"));
+    }
+
+    private static String scores(int batch) {
+        return IntStream.range(0, 200)
+                .mapToObj(i -> "{\"user\":\"u" + batch + "-" + i + "\",\"delta\":1}")
+                .collect(Collectors.joining(",", "{\"scores\":[", "]}"));
+    }
+
+    private static String line(KeySecret key, int tenant) {
+        return key.id() + ":" + tenant + ":read+write+operate:" + key.hash().text();
+    }
+}
