@@ -185,7 +185,8 @@ final class Node {
     }
 
     private NodeMetrics metrics(OutboundWiring out) {
-        return new NodeMetrics(config, vertx, registry, out, disk.root(), this::link, partitions);
+        return new NodeMetrics(
+                config, vertx, registry, out, disk.root(), this::link, partitions, () -> true);
     }
 
     /** Also called while the node is wired, before it has partitions. */

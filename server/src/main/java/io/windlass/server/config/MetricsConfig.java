@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /**
  * The settings of metrics.
  *
- * @param series the series limit per tenant
+ * @param series the limit of active series per tenant
  * @param forward another store that gets all samples
  * @param queueTopic a topic of the node that samples are read from
  * @param kafkaTopic a Kafka topic that samples are read from

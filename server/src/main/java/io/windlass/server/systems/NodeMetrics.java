@@ -12,21 +12,29 @@ import io.windlass.metrics.remote.ClusterPeers;
 import io.windlass.metrics.remote.RemoteOutputs;
 import io.windlass.metrics.tsdb.SampleTopic;
 import io.windlass.server.config.GroupKind;
+import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
+import io.windlass.server.config.Systems;
 import io.windlass.server.partitions.NodePartitions;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
-/** The node's time series store, with its own metrics and those that clients send. */
+/**
+ * The node's time series store, with its own metrics and those that clients send. With metrics
+ * switched off it has no thread, file or route.
+ */
 public final class NodeMetrics {
     private static final String DIRECTORY = "metrics";
 
     private final NodeConfig config;
     private final PrometheusMeterRegistry registry;
-    private final Metrics metrics;
-    private final NodeAlerts alerts;
-    private final List<SampleTopic> topics;
+    private final Outside outside;
+    private final Optional<Parts> parts;
+
+    private record Parts(Metrics metrics, NodeAlerts alerts, List<SampleTopic> topics) {}
 
     /**
      * Creates the store before the node starts.
@@ -35,6 +43,7 @@ public final class NodeMetrics {
      * @param root the data directory
      * @param links the links to the other nodes, by link number
      * @param partitions provides the current leader
+     * @param hasDiskRoom whether the disk budget admits samples; cheap, and called by any thread
      */
     public NodeMetrics(
             NodeConfig config,
@@ -43,42 +52,72 @@ public final class NodeMetrics {
             OutboundWiring out,
             Path root,
             IntFunction<ReplicaLink> links,
-            NodePartitions partitions) {
+            NodePartitions partitions,
+            BooleanSupplier hasDiskRoom) {
         this.config = config;
         this.registry = registry;
-        Outside outside = out.calls();
+        if (!config.systems().has(Systems.Name.METRICS)) {
+            this.outside = out.calls();
+            this.parts = Optional.empty();
+            return;
+        }
         ClusterPeers nodes =
                 config.peers().neighbours(links, () -> partitions.leader(GroupKind.METRICS));
-        this.metrics =
+        Metrics metrics =
                 new Metrics(
                         vertx,
                         root.resolve(DIRECTORY),
-                        config.metrics().series(),
+                        new Metrics.Budgets(
+                                config.metrics().series(),
+                                config.memory().pool(MemoryPart.SERIES),
+                                config.memory().pool(MemoryPart.QUERIES),
+                                hasDiskRoom),
                         new RemoteOutputs.Goals(nodes, config.metrics().forward(), out.egress()),
                         config.access().isLegacy());
-        this.alerts = new NodeAlerts(vertx, metrics, out.alertEntries(), outside, config.ways());
-        this.topics = config.metrics().topics(vertx, outside, nodes.node());
+        Outside calls = out.calls();
+        NodeAlerts alerts =
+                new NodeAlerts(vertx, metrics, out.alertEntries(), calls, config.ways());
+        this.outside = alerts.outside();
+        this.parts =
+                Optional.of(
+                        new Parts(
+                                metrics,
+                                alerts,
+                                config.metrics().topics(vertx, calls, nodes.node())));
         metrics.register(registry);
     }
 
     /** Returns {@code http} with the metrics and alerting routes added. */
     public SharedHttp serve(SharedHttp http, String version) {
-        return http.with(metrics.handlers(http.callers(), http.bodies(), alerts, version))
+        if (parts.isEmpty()) {
+            return http;
+        }
+        NodeAlerts alerts = parts.get().alerts();
+        return http.with(
+                        parts.get()
+                                .metrics()
+                                .handlers(http.callers(), http.bodies(), alerts, version))
                 .with(alerts.handlers(http.callers(), http.bodies(), version));
     }
 
     /** The dispatcher for the outbound calls of partitions, including calls to alerting. */
     public Outside outside() {
-        return alerts.outside();
+        return outside;
+    }
+
+    /** The reason why samples are refused for lack of disk; empty if they are taken. Any thread. */
+    public Optional<String> refusal() {
+        return parts.flatMap(on -> on.metrics().refusal());
     }
 
     /** Starts scraping; {@code port} is the HTTP port. */
     public void start(int port) {
         String instance = config.http().settings().address().withPort(port);
-        metrics.start(instance, registry::scrape, topics);
+        parts.ifPresent(on -> on.metrics().start(instance, registry::scrape, on.topics()));
     }
 
     public Future<Void> stop() {
-        return alerts.stop().transform(done -> metrics.stop());
+        return parts.map(on -> on.alerts().stop().transform(done -> on.metrics().stop()))
+                .orElse(Future.succeededFuture());
     }
 }

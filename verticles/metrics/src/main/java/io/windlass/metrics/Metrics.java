@@ -20,6 +20,7 @@ import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.ingest.TopicReader;
 import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.QueryRoom;
 import io.windlass.metrics.remote.ClusterPeers;
 import io.windlass.metrics.remote.RemoteOutputs;
 import io.windlass.metrics.scrape.Scrape;
@@ -27,11 +28,14 @@ import io.windlass.metrics.scrape.ScrapeClient;
 import io.windlass.metrics.scrape.Scraper;
 import io.windlass.metrics.scrape.Scrapes;
 import io.windlass.metrics.scrape.Target;
+import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStores;
 import io.windlass.metrics.tsdb.SampleTopic;
 import io.windlass.metrics.tsdb.StoreRun;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -43,9 +47,16 @@ public final class Metrics {
     private static final long DISCOVER_MILLIS = 30_000;
     private static final long OWN_INTERVAL_MILLIS = 15_000;
 
+    /** The queries that take turns, for each processor that they may use. */
+    private static final int QUERIES_PER_PROCESSOR = 4;
+
+    /** The largest batch of transfers, for which metrics leave room among the request bodies. */
+    private static final long BATCH_BYTES = 4 << 20;
+
     private final Vertx vertx;
     private final SampleStores stores;
-    private final MetricMetadata metadata = new MetricMetadata();
+    private final MetricMetadata metadata;
+    private final QueryRoom queries;
     private final RemoteWrite write;
     private final Scrapes scrapes;
     private final LongSupplier clock = System::currentTimeMillis;
@@ -57,23 +68,36 @@ public final class Metrics {
     private volatile List<TopicReader> readers = List.of();
 
     /**
+     * The limits of metrics.
+     *
+     * @param seriesMax how many active series each tenant may have
+     * @param series the memory for series
+     * @param queries the memory for queries
+     * @param hasDiskRoom whether the disk budget admits samples; cheap, and called by any thread
+     */
+    public record Budgets(
+            int seriesMax, MemoryPool series, MemoryPool queries, BooleanSupplier hasDiskRoom) {}
+
+    /**
      * Creates the parts without starting them.
      *
      * @param directory made when the first sample comes
-     * @param seriesMax how many series each tenant may have
      * @param goals where samples go besides
      * @param isLegacy whether the scrape jobs of every tenant count as the owner's
      */
     public Metrics(
             Vertx vertx,
             Path directory,
-            int seriesMax,
+            Budgets budgets,
             RemoteOutputs.Goals goals,
             boolean isLegacy) {
         this.vertx = vertx;
         this.nodes = goals.nodes();
         this.forwarder = new ApiForwarder(vertx, nodes);
-        this.stores = new SampleStores(directory, seriesMax, clock);
+        SampleRoom room = new SampleRoom(budgets.series(), budgets.hasDiskRoom());
+        this.stores = new SampleStores(directory, budgets.seriesMax(), clock, room);
+        this.metadata = new MetricMetadata(room.metadata());
+        this.queries = new QueryRoom(budgets.queries(), Workers.halfOfProcessors());
         this.write = new RemoteWrite(stores, metadata);
         this.writer = vertx.createSharedWorkerExecutor("samples", 2);
         this.run = new StoreRun(vertx, stores);
@@ -101,6 +125,15 @@ public final class Metrics {
         return stores;
     }
 
+    QueryRoom queries() {
+        return queries;
+    }
+
+    /** The reason why samples are refused for lack of disk; empty if they are taken. Any thread. */
+    public Optional<String> refusal() {
+        return stores.room().refusal();
+    }
+
     /** Registers the meters of the store. */
     public void register(MeterRegistry registry) {
         new SampleMeters(registry, stores).register(write, onward.forwarding());
@@ -110,16 +143,33 @@ public final class Metrics {
     public List<DescribedHandler> handlers(
             Callers callers, MemoryPool bodies, NodeAlerts alerts, String version) {
         HttpGate gate = new HttpGate(callers);
+        long bodyBytes =
+                Math.max(
+                        bodies.limit() / 2,
+                        Math.min(2 * BATCH_BYTES, bodies.limit() - BATCH_BYTES));
+        MemoryPool large = bodies.share(bodyBytes);
+        int processors = Workers.halfOfProcessors();
         return new MetricsHandlers(
                         new ApiHandler.Shared(
-                                "metrics", gate, bodies, new Workers(vertx, "samples-queries")),
+                                "metrics",
+                                gate,
+                                large,
+                                new Workers(
+                                        vertx,
+                                        "samples-queries",
+                                        QUERIES_PER_PROCESSOR * processors)),
+                        new ApiHandler.Shared(
+                                "metrics",
+                                gate,
+                                large,
+                                new Workers(vertx, "samples-writes", processors)),
                         new ApiHandler.Shared(
                                 "metrics", gate, bodies, new Workers(vertx, "samples-requests")),
                         new MetricsHandlers.Parts(
                                 write,
-                                new QueryApi(stores, metadata, clock),
+                                new QueryApi(stores, metadata, queries, clock),
                                 new ScrapeApi(scrapes, alerts.scrapeNotes(), nodes),
-                                new StoreApi(stores),
+                                new StoreApi(stores, metadata),
                                 forwarder,
                                 version))
                 .all();
@@ -157,7 +207,7 @@ public final class Metrics {
                         done ->
                                 scrapes.always(
                                         target,
-                                        () ->
+                                        arrival ->
                                                 writer.executeBlocking(
                                                         () ->
                                                                 new Scrape.Page(

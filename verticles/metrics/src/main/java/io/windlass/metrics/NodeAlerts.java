@@ -18,6 +18,7 @@ import io.windlass.metrics.api.AlertHandlers;
 import io.windlass.metrics.api.ApiForwarder;
 import io.windlass.metrics.api.ApiHandler;
 import io.windlass.metrics.api.Workers;
+import io.windlass.metrics.promql.QueryRoom;
 import io.windlass.metrics.promql.SampleSource;
 import io.windlass.metrics.scrape.LeaderScrapes;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.Map;
 public final class NodeAlerts implements Samples {
     private final Vertx vertx;
     private final RuleSamples samples;
+    private final QueryRoom queries;
     private final Outside outside;
     private final ApiForwarder forwarder;
     private final AlertRounds rounds;
@@ -41,6 +43,7 @@ public final class NodeAlerts implements Samples {
             Vertx vertx, Metrics metrics, Entries entries, Outside outside, NotifierSettings ways) {
         this.vertx = vertx;
         this.samples = new RuleSamples(metrics.stores());
+        this.queries = metrics.queries();
         this.forwarder = metrics.forwarder();
         this.outside = outside;
         this.rounds = new AlertRounds(vertx, entries, outside, this, ways);
@@ -87,6 +90,11 @@ public final class NodeAlerts implements Samples {
     @Override
     public SampleSource of(int tenant) {
         return samples.of(tenant);
+    }
+
+    @Override
+    public QueryRoom queries() {
+        return queries;
     }
 
     @Override

@@ -21,7 +21,11 @@ final class SampleMeters {
     }
 
     void register(RemoteWrite write, Optional<SampleForwarding> forwarding) {
-        gauge("series", "Series of all tenants", one -> one.cardinality().series());
+        gauge("series", "Active series of all tenants", one -> one.cardinality().series());
+        gauge(
+                "ended.series",
+                "Series that have ended and still have samples",
+                one -> one.cardinality().ended());
         gauge("head", "Samples in memory", SampleStore::samplesInMemory);
         gauge("bytes", "Size of the sample files in bytes", SampleStore::bytes);
         gauge("damaged.blocks", "Corrupt blocks of samples", SampleStore::damagedBlocks);

@@ -46,6 +46,8 @@ public class MetricsIT {
         form(http, "query", "query=1%2B1&time=4").has("/data/result/1", "2");
         form(http, "query_range", range + "&step=1&query=visits_total")
                 .has("/data/result/0/metric/pool", "a");
+        form(http, "query_range", range + "&step=0.01&query=vector(1)")
+                .has("/data/result/0/values/6000/1", "1");
         form(http, "series", match).has("/data/0/job", "shop");
         form(http, "labels", match).has("/data/4", "pool");
         form(http, "label/job/values", match).has("/data/0", "shop");

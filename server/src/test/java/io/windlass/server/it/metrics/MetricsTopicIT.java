@@ -14,7 +14,9 @@ import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +37,9 @@ class MetricsTopicIT {
             SampleBatch batch = agent.batch();
             batch.series(Labels.of(Labels.METRIC, metric));
             batch.add(System.currentTimeMillis(), value);
-            return Snappy.compress(WriteRequest.write(batch).get(0).message());
+            List<WriteRequest.Part> parts = new ArrayList<>();
+            WriteRequest.write(batch, parts::add);
+            return Snappy.compress(parts.get(0).message());
         }
     }
 

@@ -74,7 +74,12 @@ public final class JsonWriter implements DocumentWriter {
 
     /** A generator of compact JSON that appends to a buffer when it is flushed or closed. */
     public static JsonGenerator generator(Buffer bytes) throws IOException {
-        return JSON.createGenerator(new BufferStream(bytes));
+        return generator(new BufferStream(bytes));
+    }
+
+    /** A generator that writes to {@code bytes}. */
+    public static JsonGenerator generator(OutputStream bytes) throws IOException {
+        return JSON.createGenerator(bytes);
     }
 
     @Override

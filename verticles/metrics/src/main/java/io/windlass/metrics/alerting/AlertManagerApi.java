@@ -269,7 +269,13 @@ public final class AlertManagerApi {
     }
 
     public AlertResponse expire(AlertRequest query) {
-        note(query, find(query).ended(System.currentTimeMillis()));
+        Silence silence = find(query);
+        try {
+            note(query, silence.ended(System.currentTimeMillis()));
+        } catch (AlertingException full) {
+            // A node without room for the ended silence still admits its removal.
+            entries.change(query.tenant(), new Change(Kind.SILENCE, silence.id(), ""));
+        }
         return new AlertResponse(200, "");
     }
 

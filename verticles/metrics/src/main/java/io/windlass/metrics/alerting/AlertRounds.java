@@ -194,7 +194,13 @@ public final class AlertRounds {
                                         .sink(Evaluation.source(group, group.rules().get(i))),
                                 board,
                                 now,
-                                () -> System.nanoTime() - start > RULE_NANOS_MAX)
+                                () ->
+                                        samples.queries()
+                                                .ofRule(
+                                                        tenant,
+                                                        () ->
+                                                                System.nanoTime() - start
+                                                                        > RULE_NANOS_MAX))
                         .run(group, group.rules().get(i));
             } catch (QueryException trouble) {
                 error = trouble.getMessage();

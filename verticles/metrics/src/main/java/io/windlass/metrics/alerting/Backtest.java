@@ -1,8 +1,8 @@
 package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.promql.Engine;
+import io.windlass.metrics.promql.QueryRoom;
 import io.windlass.metrics.promql.SampleBudget;
-import io.windlass.metrics.promql.SampleSource;
 import io.windlass.metrics.promql.Series;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,15 +14,19 @@ import java.util.Map;
 final class Backtest {
 
     private static final long STEP_MILLIS = 15_000;
-    private static final long SAMPLES_MAX = 20_000_000;
+
     private static final long NANOS_MAX = 30_000_000_000L;
     private static final int FIRINGS_MAX = 1_000;
 
     private final Engine engine;
+    private final QueryRoom room;
+    private final int tenant;
     private final Rule rule;
 
-    Backtest(SampleSource source, Rule rule) {
-        this.engine = new Engine(source);
+    Backtest(Samples samples, int tenant, Rule rule) {
+        this.engine = new Engine(samples.of(tenant));
+        this.room = samples.queries();
+        this.tenant = tenant;
         this.rule = rule;
     }
 
@@ -33,17 +37,27 @@ final class Backtest {
     Map<String, Object> run(long from, long to) {
         long step = Math.max(STEP_MILLIS, (to - from) / (Engine.MAX_POINTS - 1) + 1);
         long start = System.nanoTime();
-        SampleBudget budget =
-                new SampleBudget(SAMPLES_MAX, () -> System.nanoTime() - start > NANOS_MAX);
-        List<Firing> firings = new ArrayList<>();
-        for (Series series : engine.range(rule.expr(), from, to, step, budget).series()) {
-            firings.addAll(firings(series, to, step));
+        try (SampleBudget budget =
+                room.ofRequest(tenant, () -> System.nanoTime() - start > NANOS_MAX)) {
+            return budget.run(() -> run(from, to, step, budget));
         }
-        firings.sort(Comparator.comparing(Firing::firedAt));
+    }
+
+    private Map<String, Object> run(long from, long to, long step, SampleBudget budget) {
+        List<Firing> firings = new ArrayList<>();
+        int count = 0;
+        for (Series series : engine.range(rule.expr(), from, to, step, budget).series()) {
+            budget.checkTime();
+            List<Firing> more = firings(series, to, step);
+            count += more.size();
+            firings.addAll(more);
+            firings.sort(Comparator.comparing(Firing::firedAt));
+            firings.subList(Math.min(FIRINGS_MAX, firings.size()), firings.size()).clear();
+        }
         Map<String, Object> result = new LinkedHashMap<>();
         result.put("step_seconds", step / 1000.0);
-        result.put("count", firings.size());
-        result.put("firings", firings.stream().limit(FIRINGS_MAX).toList());
+        result.put("count", count);
+        result.put("firings", firings);
         return result;
     }
 

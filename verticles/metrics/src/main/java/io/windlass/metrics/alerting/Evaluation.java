@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Evaluates rules at one time: which alerts begin, fire and end. */
 final class Evaluation {
@@ -23,7 +23,9 @@ final class Evaluation {
     /** The time for which an alert that has ended is still shown and told. */
     static final long KEPT_MILLIS = 15 * 60_000;
 
-    private static final long SAMPLES_MAX = 20_000_000;
+    /** The memory of a result's series while it becomes a sample or an alert. */
+    private static final int RESULT_BYTES = 256;
+
     private static final String SAME_LABELS =
             "vector contains metrics with the same labelset after applying ";
 
@@ -31,24 +33,24 @@ final class Evaluation {
     private final SampleSink sink;
     private final AlertState board;
     private final long now;
-    private final BooleanSupplier late;
+    private final Supplier<SampleBudget> budgets;
 
     /**
      * An evaluation.
      *
-     * @param late whether the rules have taken longer than they may
+     * @param budgets makes the budget of each query
      */
     Evaluation(
             SampleSource source,
             SampleSink sink,
             AlertState board,
             long now,
-            BooleanSupplier late) {
+            Supplier<SampleBudget> budgets) {
         this.engine = new Engine(source);
         this.sink = sink;
         this.board = board;
         this.now = now;
-        this.late = late;
+        this.budgets = budgets;
     }
 
     /**
@@ -57,7 +59,12 @@ final class Evaluation {
      * @throws QueryException if its expression has no result; its alerts stay as they are
      */
     void run(RuleGroup group, Rule rule) {
-        List<Series> samples = ask(rule.expr(), now - group.offsetMillis());
+        try (SampleBudget budget = budgets.get()) {
+            run(group, rule, ask(rule.expr(), now - group.offsetMillis(), budget));
+        }
+    }
+
+    private void run(RuleGroup group, Rule rule, List<Series> samples) {
         if (group.limit() > 0 && samples.size() > group.limit()) {
             throw QueryException.execution(
                     "exceeded limit of %d with %d %s"
@@ -74,7 +81,19 @@ final class Evaluation {
     }
 
     private List<Series> ask(String query, long at) {
-        QueryResult answer = engine.instant(query, at, new SampleBudget(SAMPLES_MAX, late));
+        try (SampleBudget budget = budgets.get()) {
+            return ask(query, at, budget);
+        }
+    }
+
+    private List<Series> ask(String query, long at, SampleBudget budget) {
+        QueryResult answer =
+                budget.run(
+                        () -> {
+                            QueryResult result = engine.instant(query, at, budget);
+                            budget.takeBytes((long) RESULT_BYTES * result.series().size());
+                            return result;
+                        });
         if (answer.type() != QueryResult.Type.VECTOR && answer.type() != QueryResult.Type.SCALAR) {
             throw QueryException.badData("rule result is not a vector or scalar");
         }

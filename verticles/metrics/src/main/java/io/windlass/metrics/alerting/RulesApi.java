@@ -128,9 +128,11 @@ public final class RulesApi {
         }
         try {
             return AlertResponse.ok(
-                    new Backtest(rounds.samples().of(query.tenant()), rule).run(from, to));
+                    new Backtest(rounds.samples(), query.tenant(), rule).run(from, to));
         } catch (QueryException trouble) {
-            throw AlertingException.invalid(trouble.getMessage());
+            throw trouble.kind() == QueryException.Kind.UNAVAILABLE
+                    ? AlertingException.unavailable(trouble.getMessage())
+                    : AlertingException.invalid(trouble.getMessage());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.metrics.promql.QueryRoom;
 import io.windlass.metrics.promql.SampleSource;
 import java.util.Map;
 
@@ -8,6 +9,9 @@ public interface Samples {
 
     /** The samples of a tenant; none if it has no store. */
     SampleSource of(int tenant);
+
+    /** The memory and the processors of queries. */
+    QueryRoom queries();
 
     /**
      * Scrapes the targets of these jobs and of no others of the tenant. Told about every second as

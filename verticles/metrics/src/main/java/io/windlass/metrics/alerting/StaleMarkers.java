@@ -1,6 +1,7 @@
 package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.promql.Series;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,10 +24,12 @@ final class StaleMarkers {
         return (time, samples) -> {
             Map<Labels, Double> all = new HashMap<>(samples);
             written.getOrDefault(rule, Set.of()).forEach(labels -> all.putIfAbsent(labels, STALE));
-            written.put(rule, Set.copyOf(samples.keySet()));
+            // Series that the store refuses are not remembered, so its limits bound this map too.
+            written.remove(rule);
             if (!all.isEmpty()) {
                 store.add(time, all);
             }
+            written.put(rule, Set.copyOf(samples.keySet()));
         };
     }
 
@@ -34,7 +37,11 @@ final class StaleMarkers {
     void retain(Set<String> rules, long nowMillis) {
         for (String rule : Set.copyOf(written.keySet())) {
             if (!rules.contains(rule)) {
-                sink(rule).add(nowMillis, Map.of());
+                try {
+                    sink(rule).add(nowMillis, Map.of());
+                } catch (QueryException refused) {
+                    // Without their markers the series end five minutes later; the round goes on.
+                }
                 written.remove(rule);
             }
         }

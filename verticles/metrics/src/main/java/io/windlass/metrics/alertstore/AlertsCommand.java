@@ -57,9 +57,17 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
                     Optional<Long> version,
             @Property("The changes, which apply atomically.") List<Change> changes)
             implements AlertsCommand {
+        /** Alerts of the rules that exist go on firing when new rules are refused. */
         @Override
         public boolean isOpening() {
-            return true;
+            return changes.stream()
+                    .anyMatch(change -> !change.text().isEmpty() && !change.kind().isOfRounds());
+        }
+
+        /** Removals, and the check of a version without a change. */
+        @Override
+        public boolean isFreeing() {
+            return changes.stream().allMatch(change -> change.text().isEmpty());
         }
 
         @Override

@@ -44,6 +44,11 @@ public record Entry(Id id, @Property(value = "", max = Entry.TEXT_CHARS_MAX) Str
             return code;
         }
 
+        /** Whether the leader's rounds write entries of this kind. */
+        boolean isOfRounds() {
+            return this == ALERT || this == GROUP || this == MESSAGE;
+        }
+
         int countMax() {
             return countMax;
         }

@@ -2,7 +2,6 @@ package io.windlass.metrics.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.NumberOutput;
-import io.vertx.core.buffer.Buffer;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.metrics.promql.Histogram;
@@ -10,6 +9,7 @@ import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Numbers;
 import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.promql.QueryResult;
+import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.Series;
 import java.io.IOException;
 import java.util.Collection;
@@ -18,6 +18,7 @@ import java.util.Optional;
 
 /** Writes the JSON of Prometheus: {@code {"status":"success","data":...}}. */
 final class ApiEnvelope {
+
     private static final int OK = 200;
     private static final int UNPROCESSABLE = 422;
     private static final int UNAVAILABLE = 503;
@@ -33,13 +34,16 @@ final class ApiEnvelope {
     }
 
     static ApiAnswer success(Part data) throws IOException {
-        return success(data, List.of(), List.of());
+        return success(data, List.of(), List.of(), new SampleBudget(Long.MAX_VALUE));
     }
 
-    static ApiAnswer success(Part data, List<String> warnings, List<String> infos)
+    /** An answer whose bytes count in {@code budget}. */
+    static ApiAnswer success(
+            Part data, List<String> warnings, List<String> infos, SampleBudget budget)
             throws IOException {
         return answer(
                 OK,
+                budget,
                 json -> {
                     json.writeStringField("status", "success");
                     json.writeFieldName("data");
@@ -58,7 +62,7 @@ final class ApiEnvelope {
                 switch (why.kind()) {
                     case BAD_DATA -> ApiAnswer.BAD_REQUEST;
                     case EXECUTION -> UNPROCESSABLE;
-                    case TIMEOUT -> UNAVAILABLE;
+                    case TIMEOUT, UNAVAILABLE -> UNAVAILABLE;
                 };
         return error(status, why.kind().word(), why.getMessage());
     }
@@ -69,12 +73,13 @@ final class ApiEnvelope {
     }
 
     static ApiAnswer busy() throws IOException {
-        return error(UNAVAILABLE, "unavailable", "too many queries are queued: retry later");
+        return error(UNAVAILABLE, "unavailable", "too many requests are queued: retry later");
     }
 
     private static ApiAnswer error(int status, String type, String message) throws IOException {
         return answer(
                 status,
+                new SampleBudget(Long.MAX_VALUE),
                 json -> {
                     json.writeStringField("status", "error");
                     json.writeStringField("errorType", type);
@@ -82,18 +87,21 @@ final class ApiEnvelope {
                 });
     }
 
-    private static ApiAnswer answer(int status, Part members) throws IOException {
-        Buffer bytes = Buffer.buffer();
-        try (JsonGenerator json = JsonWriter.generator(bytes)) {
-            json.writeStartObject();
-            members.write(json);
-            json.writeEndObject();
-        }
-        return new ApiAnswer(status, MediaTypes.JSON, bytes);
+    private static ApiAnswer answer(int status, SampleBudget budget, Part members)
+            throws IOException {
+        AnswerStream body = new AnswerStream(budget);
+        // Not closed after a refusal: closing would write again, and refuse again.
+        JsonGenerator json = JsonWriter.generator(body);
+        json.writeStartObject();
+        members.write(json);
+        json.writeEndObject();
+        json.close();
+        return new ApiAnswer(status, MediaTypes.JSON, body.pieces(), () -> {});
     }
 
     /** The result of a query; {@code timeMillis} stamps a string result. */
-    static ApiAnswer result(QueryResult answer, long timeMillis) throws IOException {
+    static ApiAnswer result(QueryResult answer, long timeMillis, SampleBudget budget)
+            throws IOException {
         if (answer.series().stream().mapToLong(Series::size).sum() > POINTS_MAX) {
             throw QueryException.execution(
                     "the result has more than "
@@ -109,7 +117,8 @@ final class ApiEnvelope {
                     json.writeEndObject();
                 },
                 answer.warnings(),
-                answer.infos());
+                answer.infos(),
+                budget);
     }
 
     private static void result(JsonGenerator json, QueryResult answer, long timeMillis)

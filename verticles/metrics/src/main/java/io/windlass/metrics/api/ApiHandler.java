@@ -30,6 +30,7 @@ import java.util.Optional;
 public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Call call)
         implements HttpHandler {
     private static final Optional<String> METER = Optional.of("metrics");
+
     private static final String FORM = "application/x-www-form-urlencoded";
 
     /**
@@ -63,7 +64,7 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
     public void open(HttpServerRequest request, List<String> path, long startNanos) {
         HttpGate.Entry entry = shared.gate().admit(request, permission());
         boolean hasBody = !request.method().equals(HttpMethod.GET);
-        int most = hasBody ? bodyBytes : 0;
+        int most = hasBody ? (int) Math.min(bodyBytes, shared.bodies().limit()) : 0;
         new BodyCollector(
                         request,
                         new BodyLimit(most, shared.bodies()),
@@ -97,16 +98,15 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
                             Parameters parameters = new Parameters(query, form);
                             return call.answer(
                                     new ApiRequest(caller.tenant(), path, parameters, bytes));
-                        })
+                        },
+                        bytes.length,
+                        shared.bodies().limit())
                 .onSuccess(answer -> send(request, caller, answer))
                 .onFailure(bug -> Responder.fail(request.response(), bug));
     }
 
     private void send(HttpServerRequest request, Caller caller, ApiAnswer answer) {
-        Runnable send =
-                () ->
-                        Responder.send(
-                                request.response(), answer.status(), answer.type(), answer.body());
+        Runnable send = () -> answer.writeTo(request);
         boolean isChange =
                 !request.method().equals(HttpMethod.GET)
                         && !request.method().equals(HttpMethod.HEAD);

@@ -22,6 +22,7 @@ public final class MetricsHandlers {
     private static final String TEXT = "text/plain";
 
     private final ApiHandler.Shared questions;
+    private final ApiHandler.Shared writes;
     private final ApiHandler.Shared shared;
     private final List<DescribedHandler> all = new ArrayList<>();
 
@@ -42,9 +43,15 @@ public final class MetricsHandlers {
      * Addresses of these parts.
      *
      * @param questions what the handlers to samples share: slow ones wait for each other only
+     * @param writes what remote_write uses: a flood of samples does not delay their deletion
      * @param shared what the other handlers share
      */
-    public MetricsHandlers(ApiHandler.Shared questions, ApiHandler.Shared shared, Parts parts) {
+    public MetricsHandlers(
+            ApiHandler.Shared questions,
+            ApiHandler.Shared writes,
+            ApiHandler.Shared shared,
+            Parts parts) {
+        this.writes = writes;
         this.questions = questions;
         this.shared = shared;
         ask(parts.query());
@@ -115,7 +122,7 @@ public final class MetricsHandlers {
                                 "Receives samples by remote write 1.0, compressed with snappy")
                         .takes("application/x-protobuf")
                         .answers(DONE, ""),
-                new ApiHandler(shared, Scope.WRITE, WriteApi.BODY_BYTES, new WriteApi(write)));
+                new ApiHandler(writes, Scope.WRITE, WriteApi.BODY_BYTES, new WriteApi(write)));
         DescribedPath delete =
                 path("POST /api/v1/admin/tsdb/delete_series", "Deletes samples of series")
                         .needs(MATCH)
@@ -124,6 +131,13 @@ public final class MetricsHandlers {
         ApiHandler.Call byAll = forwarder.byAll("delete", store::delete);
         operate(delete, byAll);
         operate(delete.by("PUT"), byAll);
+        DescribedPath clean =
+                path(
+                                "POST /api/v1/admin/tsdb/clean_tombstones",
+                                "Does nothing, since deleting series frees their disk at once")
+                        .answers(DONE, "");
+        operate(clean, asked -> ApiAnswer.DONE);
+        operate(clean.by("PUT"), asked -> ApiAnswer.DONE);
         String retention = "/v1/retention";
         get(path("GET " + retention, "Reads the retention of samples"), own(store::retention));
         operate(

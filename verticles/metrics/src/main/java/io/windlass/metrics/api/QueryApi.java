@@ -7,7 +7,9 @@ import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matcher;
 import io.windlass.metrics.promql.QueryFormat;
 import io.windlass.metrics.promql.QueryResult;
+import io.windlass.metrics.promql.QueryRoom;
 import io.windlass.metrics.promql.SampleBudget;
+import io.windlass.metrics.promql.SampleSource;
 import io.windlass.metrics.promql.Selectors;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
@@ -18,12 +20,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** The query endpoints of the Prometheus API. Used by workers. */
 public final class QueryApi {
-    /** The samples that a query may load; they take 16 bytes each. */
-    private static final long SAMPLES_MAX = 20_000_000;
+    /** The memory of an item of a list beside its text. */
+    private static final int ITEM_BYTES = 96;
 
     /** The time that a query may take, unless it asks for less. */
     private static final long TIMEOUT_MILLIS = 120_000;
@@ -33,6 +37,7 @@ public final class QueryApi {
 
     private final SampleStores stores;
     private final MetricMetadata metadata;
+    private final QueryRoom room;
     private final LongSupplier clock;
 
     /**
@@ -40,7 +45,9 @@ public final class QueryApi {
      *
      * @param clock milliseconds since 1970
      */
-    public QueryApi(SampleStores stores, MetricMetadata metadata, LongSupplier clock) {
+    public QueryApi(
+            SampleStores stores, MetricMetadata metadata, QueryRoom room, LongSupplier clock) {
+        this.room = room;
         this.stores = stores;
         this.metadata = metadata;
         this.clock = clock;
@@ -50,7 +57,10 @@ public final class QueryApi {
         Parameters parameters = asked.parameters();
         String query = parameters.needed("query");
         long time = parameters.time("time").orElseGet(clock::getAsLong);
-        return result(engine(asked).instant(query, time, budget(parameters)), time, parameters);
+        Engine engine = engine(asked);
+        return answer(
+                asked,
+                budget -> result(engine.instant(query, time, budget), time, parameters, budget));
     }
 
     ApiAnswer range(ApiRequest asked) throws IOException {
@@ -61,15 +71,24 @@ public final class QueryApi {
         long from = parameters.time("start").orElseThrow();
         long to = parameters.time("end").orElseThrow();
         long step = parameters.duration("step").orElseThrow();
-        SampleBudget budget = budget(parameters);
+
         String query = parameters.needed("query");
-        return result(engine(asked).range(query, from, to, step, budget), to, parameters);
+        Engine engine = engine(asked);
+        return answer(
+                asked,
+                budget ->
+                        result(
+                                engine.range(query, from, to, step, budget),
+                                to,
+                                parameters,
+                                budget));
     }
 
-    private static ApiAnswer result(QueryResult all, long time, Parameters parameters)
+    private static ApiAnswer result(
+            QueryResult all, long time, Parameters parameters, SampleBudget budget)
             throws IOException {
         return ApiEnvelope.result(
-                all.limited(parameters.limit("limit").orElse(Integer.MAX_VALUE)), time);
+                all.limited(parameters.limit("limit").orElse(Integer.MAX_VALUE)), time, budget);
     }
 
     static ApiAnswer format(ApiRequest asked) throws IOException {
@@ -77,40 +96,81 @@ public final class QueryApi {
         return ApiEnvelope.success(json -> json.writeString(formatted));
     }
 
-    private SampleBudget budget(Parameters parameters) {
-        long wanted = parameters.duration("timeout").orElse(TIMEOUT_MILLIS);
+    /** Computes and renders an answer. */
+    private interface Question {
+        ApiAnswer answer(SampleBudget budget) throws IOException;
+    }
+
+    /** Answers within the memory for queries, which holds the answer until it is sent. */
+    private ApiAnswer answer(ApiRequest asked, Question question) throws IOException {
+        long wanted = asked.parameters().duration("timeout").orElse(TIMEOUT_MILLIS);
         long end = clock.getAsLong() + Math.min(wanted, TIMEOUT_MILLIS);
-        return new SampleBudget(SAMPLES_MAX, () -> clock.getAsLong() > end);
+        SampleBudget budget = room.ofRequest(asked.tenant(), () -> clock.getAsLong() > end);
+        try {
+            return budget.run(() -> question.answer(budget)).heldBy(budget);
+        } catch (IOException | RuntimeException | Error failure) {
+            budget.close();
+            throw failure;
+        }
     }
 
     private Engine engine(ApiRequest asked) throws IOException {
         Optional<SampleStore> store = stores.find(asked.tenant());
-        return store.isPresent()
-                ? new Engine(store.get())
-                : new Engine((matchers, from, to, budget) -> List.of());
+        return new Engine(store.isPresent() ? store.get() : SampleSource.EMPTY);
     }
 
     ApiAnswer series(ApiRequest asked) throws IOException {
         asked.parameters().needed(MATCH);
-        return list(matching(asked), asked, ApiEnvelope::labels);
+        int limit = limit(asked);
+        return answer(
+                asked,
+                budget -> {
+                    Set<Labels> found = new LinkedHashSet<>();
+                    matching(
+                            asked,
+                            budget,
+                            labels -> {
+                                if (found.size() <= limit && found.add(labels)) {
+                                    budget.takeBytes(ITEM_BYTES + labels.bytes());
+                                }
+                            });
+                    return list(found, limit, ApiEnvelope::labels, budget);
+                });
     }
 
     ApiAnswer labelNames(ApiRequest asked) throws IOException {
-        Set<String> names = new TreeSet<>();
-        for (Labels labels : matching(asked)) {
-            names.addAll(labels.asMap().keySet());
-        }
-        return list(names, asked, JsonGenerator::writeString);
+        return texts(asked, (labels, into) -> labels.asMap().keySet().forEach(into));
     }
 
     ApiAnswer labelValues(ApiRequest asked) throws IOException {
         String name = EscapedNames.unescape(asked.path().get(0));
-        Set<String> values = new TreeSet<>();
-        for (Labels labels : matching(asked)) {
-            values.add(labels.get(name));
-        }
-        values.remove("");
-        return list(values, asked, JsonGenerator::writeString);
+        return texts(asked, (labels, into) -> into.accept(labels.get(name)));
+    }
+
+    /** Lists the first texts, in order, that {@code texts} takes from the matching series. */
+    private ApiAnswer texts(ApiRequest asked, BiConsumer<Labels, Consumer<String>> texts)
+            throws IOException {
+        int limit = limit(asked);
+        return answer(
+                asked,
+                budget -> {
+                    TreeSet<String> found = new TreeSet<>();
+                    Consumer<String> into =
+                            text -> {
+                                if (!text.isEmpty() && found.add(text)) {
+                                    budget.takeBytes(ITEM_BYTES + text.length());
+                                }
+                                if (found.size() - 1 > limit) {
+                                    budget.releaseBytes(ITEM_BYTES + found.pollLast().length());
+                                }
+                            };
+                    matching(asked, budget, labels -> texts.accept(labels, into));
+                    return list(found, limit, JsonGenerator::writeString, budget);
+                });
+    }
+
+    private static int limit(ApiRequest asked) {
+        return asked.parameters().limit("limit").orElse(SERIES_MAX);
     }
 
     /** Writes an item of a list. */
@@ -118,9 +178,8 @@ public final class QueryApi {
         void write(JsonGenerator json, T value) throws IOException;
     }
 
-    private static <T> ApiAnswer list(Set<T> values, ApiRequest asked, Item<T> item)
+    private static <T> ApiAnswer list(Set<T> values, int limit, Item<T> item, SampleBudget budget)
             throws IOException {
-        int limit = asked.parameters().limit("limit").orElse(SERIES_MAX);
         return ApiEnvelope.success(
                 json -> {
                     json.writeStartArray();
@@ -130,20 +189,26 @@ public final class QueryApi {
                     json.writeEndArray();
                 },
                 values.size() > limit ? List.of(QueryResult.TRUNCATED) : List.of(),
-                List.of());
+                List.of(),
+                budget);
     }
 
-    /** The series that pass one of the selectors and have samples in the time that is asked for. */
-    private Set<Labels> matching(ApiRequest asked) throws IOException {
+    /**
+     * Reads the series that pass one of the selectors and have samples in the time that is asked
+     * for.
+     */
+    private void matching(ApiRequest asked, SampleBudget budget, Consumer<Labels> reader)
+            throws IOException {
         Parameters parameters = asked.parameters();
         long from = parameters.time("start").orElse(Long.MIN_VALUE);
         long to = parameters.time("end").orElse(Long.MAX_VALUE);
         Optional<SampleStore> store = stores.find(asked.tenant());
-        Set<Labels> found = new LinkedHashSet<>();
         for (List<Matcher> matchers : selectors(parameters)) {
-            store.ifPresent(one -> found.addAll(one.labels(matchers, from, to)));
+            budget.checkTime();
+            if (store.isPresent()) {
+                store.get().labels(matchers, from, to, budget, reader);
+            }
         }
-        return found;
     }
 
     static List<List<Matcher>> selectors(Parameters parameters) {

@@ -3,6 +3,7 @@ package io.windlass.metrics.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.promql.Matcher;
 import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.tsdb.Cardinality;
@@ -22,7 +23,10 @@ public final class StoreApi {
 
     private final SampleStores stores;
 
-    public StoreApi(SampleStores stores) {
+    private final MetricMetadata metadata;
+
+    public StoreApi(SampleStores stores, MetricMetadata metadata) {
+        this.metadata = metadata;
         this.stores = stores;
     }
 
@@ -83,7 +87,7 @@ public final class StoreApi {
         int limit = Math.min(LIMIT_MAX, asked.parameters().limit("limit").orElse(LIMIT));
         Cardinality cardinality = stores.of(asked.tenant()).cardinality();
         ObjectNode node = JSON.createObjectNode().put("series", cardinality.series());
-        node.put("series_max", cardinality.seriesMax());
+        node.put("ended_series", cardinality.ended()).put("series_max", cardinality.seriesMax());
         node.putArray("metrics");
         node.putArray("labels");
         for (Cardinality.Count metric : cardinality.metrics(limit)) {
@@ -110,6 +114,7 @@ public final class StoreApi {
         for (List<Matcher> matchers : QueryApi.selectors(parameters)) {
             store.delete(matchers, from, to);
         }
+        metadata.makeRoom(asked.tenant());
         return ApiAnswer.DONE;
     }
 

@@ -6,8 +6,10 @@ import io.vertx.core.WorkerExecutor;
 import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.tsdb.WireException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A small worker pool with a bounded queue. Thread-safe. */
 public final class Workers {
@@ -16,19 +18,42 @@ public final class Workers {
     private final WorkerExecutor threads;
     private final AtomicInteger waiting = new AtomicInteger();
 
+    private final AtomicLong waitingBytes = new AtomicLong();
+
     public Workers(Vertx vertx, String name) {
-        int count = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
+        this(vertx, name, Math.max(2, halfOfProcessors()));
+    }
+
+    public Workers(Vertx vertx, String name, int count) {
         this.threads = vertx.createSharedWorkerExecutor(name, count);
+    }
+
+    /** The processors that one kind of work may take from the event loops. */
+    public static int halfOfProcessors() {
+        return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     }
 
     /** Runs {@code work}, and turns client and disk errors into HTTP answers. */
     Future<ApiAnswer> run(Callable<ApiAnswer> work) {
-        if (waiting.incrementAndGet() > WAITING_MAX) {
-            waiting.decrementAndGet();
-            return answer(ApiEnvelope::busy);
-        }
-        return threads.executeBlocking(() -> attempt(work), false)
-                .onComplete(done -> waiting.decrementAndGet());
+        return run(work, 0, Long.MAX_VALUE);
+    }
+
+    /**
+     * The same for a request with a body of {@code bytes}. The bodies in the queue stay below
+     * {@code bytesMax}, also those whose clients have left and returned their reservation.
+     */
+    Future<ApiAnswer> run(Callable<ApiAnswer> work, int bytes, long bytesMax) {
+        boolean isLong = waiting.incrementAndGet() > WAITING_MAX;
+        boolean isLarge = waitingBytes.addAndGet(bytes) > bytesMax;
+        Future<ApiAnswer> answer =
+                isLong || isLarge
+                        ? answer(ApiEnvelope::busy)
+                        : threads.executeBlocking(() -> attempt(work), false);
+        return answer.andThen(
+                done -> {
+                    waiting.decrementAndGet();
+                    waitingBytes.addAndGet(-bytes);
+                });
     }
 
     private static ApiAnswer attempt(Callable<ApiAnswer> work) throws Exception {
@@ -38,7 +63,7 @@ public final class Workers {
             return ApiEnvelope.refused(refused);
         } catch (WireException malformed) {
             return ApiAnswer.text(ApiAnswer.BAD_REQUEST, malformed.getMessage());
-        } catch (IOException trouble) {
+        } catch (IOException | UncheckedIOException trouble) {
             return ApiEnvelope.failed(trouble.getMessage());
         }
     }

@@ -1,7 +1,7 @@
 package io.windlass.metrics.api;
 
 import io.windlass.metrics.ingest.RemoteWrite;
-import io.windlass.metrics.remote.Snappy;
+import io.windlass.metrics.tsdb.NoRoomException;
 import java.io.IOException;
 
 /** The endpoint of remote_write 1.0, whose body is compressed with snappy. */
@@ -9,14 +9,22 @@ record WriteApi(RemoteWrite write) implements ApiHandler.Call {
     /** The largest body that is taken. */
     static final int BODY_BYTES = 8 << 20;
 
+    private static final int UNAVAILABLE = 503;
+    private static final int INSUFFICIENT_STORAGE = 507;
+
     /**
      * Stores the valid samples. Answers 400 if others are refused, so that the sender does not
-     * retry them.
+     * retry them. Answers 507 or 503 if the disk or the memory lacks room, so that it does.
      */
     @Override
     public ApiAnswer answer(ApiRequest asked) throws IOException {
-        return write.store(asked.tenant(), Snappy.decompress(asked.body()))
-                .map(refusal -> ApiAnswer.text(ApiAnswer.BAD_REQUEST, refusal))
-                .orElse(ApiAnswer.DONE);
+        try {
+            return write.store(asked.tenant(), asked.body())
+                    .map(refusal -> ApiAnswer.text(ApiAnswer.BAD_REQUEST, refusal))
+                    .orElse(ApiAnswer.DONE);
+        } catch (NoRoomException full) {
+            return ApiAnswer.text(
+                    full.isOfDisk() ? INSUFFICIENT_STORAGE : UNAVAILABLE, full.getMessage());
+        }
     }
 }

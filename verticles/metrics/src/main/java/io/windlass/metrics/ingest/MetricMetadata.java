@@ -1,5 +1,6 @@
 package io.windlass.metrics.ingest;
 
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.tsdb.WireReader;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
  */
 public final class MetricMetadata {
     private static final int METRICS_MAX = 50_000;
+    private static final int ENTRY_BYTES = 200;
     private static final int NAME_CHARS_MAX = 256;
     private static final int HELP_CHARS_MAX = 1_024;
     private static final String[] TYPES = {
@@ -21,6 +23,13 @@ public final class MetricMetadata {
     private static final int UNIT = 0x2A;
 
     private final Map<Integer, Map<String, Entry>> tenants = new TreeMap<>();
+
+    private final MemoryPool memory;
+
+    /** Keeps entries as long as they fit into {@code memory}. */
+    public MetricMetadata(MemoryPool memory) {
+        this.memory = memory;
+    }
 
     /** The description of a metric. */
     public record Entry(String type, String help, String unit) {
@@ -40,8 +49,30 @@ public final class MetricMetadata {
     public synchronized void put(int tenant, String metric, Entry entry) {
         Map<String, Entry> all = tenants.computeIfAbsent(tenant, any -> new TreeMap<>());
         boolean hasRoom = all.size() < METRICS_MAX || all.containsKey(metric);
-        if (hasRoom && metric.length() <= NAME_CHARS_MAX) {
+        long more =
+                bytes(metric, entry)
+                        - (all.containsKey(metric) ? bytes(metric, all.get(metric)) : 0);
+        MemoryPool share = memory.ofTenant(tenant);
+        if (hasRoom && metric.length() <= NAME_CHARS_MAX && more <= Math.max(0, share.free())) {
+            share.acquire(more);
             all.put(metric, entry);
+        }
+    }
+
+    private static long bytes(String metric, Entry entry) {
+        return (long) ENTRY_BYTES
+                + metric.length()
+                + entry.type().length()
+                + entry.help().length()
+                + entry.unit().length();
+    }
+
+    /** Forgets the entries of a tenant if they take half of its share or more. */
+    public synchronized void makeRoom(int tenant) {
+        MemoryPool share = memory.ofTenant(tenant);
+        if (share.used() >= share.limit() / 2) {
+            tenants.remove(tenant);
+            share.release(share.used());
         }
     }
 

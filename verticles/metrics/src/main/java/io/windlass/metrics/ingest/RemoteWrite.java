@@ -1,5 +1,8 @@
 package io.windlass.metrics.ingest;
 
+import io.windlass.metrics.remote.Snappy;
+import io.windlass.metrics.tsdb.Arrival;
+import io.windlass.metrics.tsdb.NoRoomException;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleBatch.Outcome;
 import io.windlass.metrics.tsdb.SampleStore;
@@ -30,19 +33,44 @@ public final class RemoteWrite {
         return refused.sum();
     }
 
-    /** Stores an uncompressed request; returns the reason if some samples were refused. */
-    public Optional<String> store(int tenant, byte[] message) throws IOException {
-        SampleBatch batch = stores.of(tenant).batch();
-        WriteRequest.read(message, batch, one -> metadata.read(tenant, one));
-        return store(tenant, batch);
+    /**
+     * Stores a compressed request; returns the reason if some samples were refused for good.
+     *
+     * @throws NoRoomException if the request has to be sent again
+     */
+    public Optional<String> store(int tenant, byte[] body) throws IOException {
+        stores.of(tenant).checkRoom();
+        try (Arrival arrival = stores.room().arrival(tenant)) {
+            return store(tenant, Snappy.decompress(body, arrival), arrival);
+        }
+    }
+
+    /** Stores an uncompressed request. */
+    Optional<String> store(int tenant, byte[] message, Arrival arrival) throws IOException {
+        SampleStore store = stores.of(tenant);
+        return refusal(
+                store,
+                WriteRequest.store(
+                        message,
+                        store.batch(arrival),
+                        one -> metadata.read(tenant, one),
+                        slice -> add(store, slice)));
     }
 
     /** Stores a batch; returns the reason if some samples were refused. */
     Optional<String> store(int tenant, SampleBatch batch) throws IOException {
         SampleStore store = stores.of(tenant);
+        return refusal(store, add(store, batch));
+    }
+
+    private Outcome add(SampleStore store, SampleBatch batch) {
         Outcome outcome = store.add(batch);
         stored.add(outcome.stored());
         refused.add(outcome.outside() + outcome.refused());
+        return outcome;
+    }
+
+    private static Optional<String> refusal(SampleStore store, Outcome outcome) {
         if (outcome.refused() > 0) {
             return Optional.of(store.cardinality().refusal());
         }

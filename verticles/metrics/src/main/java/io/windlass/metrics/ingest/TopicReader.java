@@ -5,6 +5,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.windlass.edge.external.EngineStatus;
 import io.windlass.metrics.remote.Snappy;
+import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStores;
 import io.windlass.metrics.tsdb.SampleTopic;
@@ -97,28 +98,30 @@ public final class TopicReader {
     }
 
     private void store(SampleTopic.Message message) throws IOException {
-        try {
-            Optional<byte[]> request = decompressed(message.value());
+        stores.of(TENANT).checkRoom();
+        try (Arrival arrival = stores.room().arrival(TENANT)) {
+            Optional<byte[]> request = decompressed(message.value(), arrival);
             Optional<String> refusal =
                     request.isPresent()
-                            ? write.store(TENANT, request.get())
-                            : write.store(TENANT, readText(message));
+                            ? write.store(TENANT, request.get(), arrival)
+                            : write.store(TENANT, readText(message, arrival));
             refusal.map(WireException::new).ifPresentOrElse(storing::failed, storing::succeeded);
         } catch (WireException malformed) {
             storing.failed(malformed);
         }
     }
 
-    private static Optional<byte[]> decompressed(byte[] value) {
+    private static Optional<byte[]> decompressed(byte[] value, Arrival arrival) {
         try {
-            return Optional.of(Snappy.decompress(value));
+            return Optional.of(Snappy.decompress(value, arrival));
         } catch (WireException notSnappy) {
             return Optional.empty();
         }
     }
 
-    private SampleBatch readText(SampleTopic.Message message) throws IOException {
-        SampleBatch batch = stores.of(TENANT).batch();
+    private SampleBatch readText(SampleTopic.Message message, Arrival arrival) throws IOException {
+        arrival.take((long) Character.BYTES * message.value().length);
+        SampleBatch batch = stores.of(TENANT).batch(arrival);
         Exposition.Reader reader =
                 (series, value, timeMillis) -> {
                     batch.series(Exposition.labels(series));

@@ -1,7 +1,6 @@
 package io.windlass.metrics.promql;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,32 +23,35 @@ final class Aggregations {
                         : labels::contains;
     }
 
+    /** The labels of the group that a column belongs to. */
+    Labels group(Column column) {
+        return column.labels().keep(kept);
+    }
+
     private Map<Labels, List<Column>> groups(List<Column> columns) {
         Map<Labels, List<Column>> groups = new LinkedHashMap<>();
         for (Column column : columns) {
-            Labels labels = column.labels().keep(kept);
-            groups.computeIfAbsent(labels, first -> new ArrayList<>()).add(column);
+            groups.computeIfAbsent(group(column), first -> new ArrayList<>()).add(column);
         }
         return groups;
     }
 
-    /**
-     * One column for each group.
-     *
-     * @param parameters the parameter of {@code quantile} at each step; unused by other
-     *     aggregations
-     */
-    List<Column> reduce(List<Column> columns, double[] parameters) {
-        if (aggregation.aggregator() == Aggregator.QUANTILE) {
-            warnOfShares(parameters);
-        }
+    /** The quantile of each group; {@code parameters} has its rank at each step. */
+    List<Column> quantile(List<Column> columns, double[] parameters) {
+        warnOfShares(parameters);
         List<Column> results = new ArrayList<>();
         groups(columns)
                 .forEach(
                         (labels, group) -> {
                             context.budget().checkTime();
                             boolean unnamed = group.stream().anyMatch(Column::unnamed);
-                            results.add(new Column(labels, unnamed, reduced(group, parameters)));
+                            results.add(
+                                    new Column(
+                                            labels,
+                                            unnamed,
+                                            quantiles(
+                                                    group.stream().map(this::comparable).toList(),
+                                                    parameters)));
                         });
         return results;
     }
@@ -65,32 +67,18 @@ final class Aggregations {
         }
     }
 
-    private double[] reduced(List<Column> group, double[] parameters) {
-        int steps = group.get(0).values().length;
-        double[] results = new double[steps];
+    private static double[] quantiles(List<Column> group, double[] parameters) {
+        double[] results = new double[parameters.length];
         double[] present = new double[group.size()];
-        double[] marks = new double[group.size()];
-        for (int step = 0; step < steps; step++) {
+        for (int step = 0; step < results.length; step++) {
             int count = 0;
-            int histograms = 0;
             for (Column column : group) {
-                double value = column.values()[step];
-                if (NativeHistograms.is(value)) {
-                    marks[histograms++] = value;
-                } else if (Column.isPresent(value)) {
-                    present[count++] = value;
+                if (column.has(step)) {
+                    present[count++] = column.values()[step];
                 }
             }
-            double result = count == 0 ? Column.ABSENT : reduced(present, count, parameters, step);
             results[step] =
-                    histograms == 0
-                            ? result
-                            : context.histograms()
-                                    .aggregate(
-                                            aggregation,
-                                            count,
-                                            result,
-                                            Arrays.copyOf(marks, histograms));
+                    count == 0 ? Column.ABSENT : Quantiles.of(parameters[step], present, count);
         }
         return results;
     }
@@ -103,41 +91,6 @@ final class Aggregations {
         context.histograms().ignored(aggregation);
         return new Column(
                 column.labels(), column.unnamed(), NativeHistograms.left(column.values()));
-    }
-
-    private double reduced(double[] values, int count, double[] parameters, int step) {
-        return switch (aggregation.aggregator()) {
-            case SUM -> Mean.sum(values, count);
-            case AVG -> average(values, count);
-            case COUNT -> count;
-            case GROUP -> 1;
-            case MIN -> {
-                double least = values[0];
-                for (int i = 1; i < count; i++) {
-                    least = RangeFunctions.lesser(least, values[i]);
-                }
-                yield least;
-            }
-            case MAX -> {
-                double most = values[0];
-                for (int i = 1; i < count; i++) {
-                    most = RangeFunctions.greater(most, values[i]);
-                }
-                yield most;
-            }
-            case STDVAR -> Mean.variance(values, count);
-            case STDDEV -> Math.sqrt(Mean.variance(values, count));
-            case QUANTILE -> Quantiles.of(parameters[step], values, count);
-            default -> throw new IllegalStateException("not reduced to one value");
-        };
-    }
-
-    private static double average(double[] values, int count) {
-        Mean mean = new Mean();
-        for (int i = 0; i < count; i++) {
-            mean.add(values[i]);
-        }
-        return mean.mean();
     }
 
     /** The columns with only those values that are chosen at their step. */
@@ -184,7 +137,7 @@ final class Aggregations {
             Labels counted = labels.with(label, text(values[step]));
             double[] totals = counts.get(counted);
             if (totals == null) {
-                context.budget().take(values.length);
+                context.budget().takeColumn(counted, values.length);
                 totals = Column.absent(values.length);
                 counts.put(counted, totals);
             }

@@ -18,4 +18,10 @@ record Context(
 
     /** The default step of a subquery. */
     static final long SUBQUERY_STEP_MILLIS = 60_000;
+
+    /** The same query over a store that has only {@code series}. */
+    Context over(Series series) {
+        SampleSource one = (matchers, from, to, same, reader) -> reader.accept(series);
+        return new Context(one, budget, grid, columns, remarks, histograms);
+    }
 }

@@ -1,6 +1,7 @@
 package io.windlass.metrics.promql;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -105,32 +106,45 @@ public final class Engine {
     }
 
     private static List<Series> samples(Evaluator evaluator, Expression range) {
-        Grid seen = evaluator.seen(range);
         List<Series> series = new ArrayList<>();
-        for (RangeSamples points : evaluator.points(range)) {
-            Labels labels = points.unnamed() ? points.labels().withoutMetric() : points.labels();
-            if (points.times().length > 0 && seen.count() == 1) {
-                Series one = new Series(labels, points.times(), points.values());
-                series.add(evaluator.context().histograms().told(one));
-            }
-        }
+        evaluator.points(
+                range,
+                points -> {
+                    Labels labels =
+                            points.unnamed() ? points.labels().withoutMetric() : points.labels();
+                    if (points.times().length > 0) {
+                        evaluator.context().budget().takeColumn(labels, 2L * points.times().length);
+                        series.add(
+                                evaluator
+                                        .context()
+                                        .histograms()
+                                        .told(new Series(labels, points.times(), points.values())));
+                    }
+                    return points.values();
+                });
         return series;
     }
 
     private static List<Series> series(Value value, Grid grid, Evaluator evaluator) {
+        long[] times = new long[grid.count()];
+        Arrays.setAll(times, grid::time);
         if (value instanceof Value.Scalar scalar) {
-            return List.of(series(new Column(Labels.EMPTY, scalar.values()), grid));
+            return List.of(new Series(Labels.EMPTY, times, scalar.values()));
         }
-        return Columns.finish(((Value.Vector) value).columns()).stream()
-                .map(column -> series(column, grid))
-                .filter(series -> series.size() > 0)
-                .map(evaluator.context().histograms()::told)
-                .toList();
-    }
-
-    private static Series series(Column column, Grid grid) {
-        RangeSamples present = RangeSamples.of(column, grid);
-        return new Series(present.labels(), present.times(), present.values());
+        List<Series> all = new ArrayList<>();
+        for (Column column : Columns.finish(((Value.Vector) value).columns())) {
+            Series series = new Series(column.labels(), times, column.values());
+            RangeSamples present = RangeSamples.of(series);
+            int size = present.times().length;
+            if (size < times.length) {
+                evaluator.context().budget().takeColumn(Labels.EMPTY, 2L * size);
+                series = new Series(column.labels(), present.times(), present.values());
+            }
+            if (size > 0) {
+                all.add(evaluator.context().histograms().told(series));
+            }
+        }
+        return all;
     }
 
     private static QueryResult answer(

@@ -5,9 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Evaluates expressions at all times of a grid at once. */
 final class Evaluator {
+    private static final long SUBQUERY_STEPS_MAX = 20_000_000;
+    private static final double[] NO_VALUES = {};
 
     private final Context context;
     private final Grid grid;
@@ -27,7 +30,62 @@ final class Evaluator {
         return grid;
     }
 
+    /**
+     * The value of an expression. Its operands leave the budget, and the value takes their place.
+     */
     Value evaluate(Expression expression) {
+        long before = context.budget().columnBytes();
+        Value value = compute(expression);
+        context.budget().holdColumns(before);
+        take(value);
+        return value;
+    }
+
+    private void take(Value value) {
+        if (value instanceof Value.Vector vector) {
+            vector.columns()
+                    .forEach(column -> context.budget().takeColumn(column.labels(), grid.count()));
+        } else {
+            context.budget().takeColumn(Labels.EMPTY, grid.count());
+        }
+    }
+
+    /** The value of an expression, with room for a changed copy of it. */
+    private Value operand(Expression expression) {
+        Value value = evaluate(expression);
+        take(value);
+        return value;
+    }
+
+    /**
+     * Passes the columns of a vector to {@code reader}, with only one in memory where possible.
+     *
+     * @param keepsHistograms whether {@code reader} goes on to use their native histograms
+     */
+    private void each(Expression vector, boolean keepsHistograms, Consumer<Column> reader) {
+        Optional<Expression.Range> range = Selection.soleRange(vector);
+        if (range.isEmpty()) {
+            ((Value.Vector) evaluate(vector)).columns().forEach(reader);
+            return;
+        }
+        SampleBudget budget = context.budget();
+        selection.read(
+                range.get(),
+                grid,
+                series -> {
+                    int histograms = context.histograms().count();
+                    long before = budget.columnBytes();
+                    Value value = new Evaluator(context.over(series), grid).evaluate(vector);
+                    long own = budget.columnBytes() - before;
+                    ((Value.Vector) value).columns().forEach(reader);
+                    budget.holdColumns(budget.columnBytes() - own);
+                    if (!keepsHistograms) {
+                        context.histograms().keepOnly(histograms, NO_VALUES);
+                    }
+                });
+    }
+
+    private Value compute(Expression expression) {
         if (expression instanceof Expression.Constant number) {
             return new Value.Scalar(constant(number.value()));
         }
@@ -44,7 +102,7 @@ final class Evaluator {
             return new Value.Vector(aggregate(aggregation));
         }
         if (expression instanceof Expression.Negation negation) {
-            return negate(evaluate(negation.of()));
+            return negate(operand(negation.of()));
         }
         if (expression instanceof Expression.Binary operation) {
             return operate(operation);
@@ -53,7 +111,7 @@ final class Evaluator {
     }
 
     double[] constant(double value) {
-        context.budget().take(grid.count());
+        context.budget().takeColumn(Labels.EMPTY, grid.count());
         double[] values = new double[grid.count()];
         Arrays.fill(values, value);
         return values;
@@ -64,7 +122,7 @@ final class Evaluator {
     }
 
     List<Column> vector(Expression expression) {
-        return ((Value.Vector) evaluate(expression)).columns();
+        return ((Value.Vector) operand(expression)).columns();
     }
 
     String text(Expression expression) {
@@ -101,14 +159,17 @@ final class Evaluator {
 
     private List<Column> operate(Expression.Binary operation, Value left, Value right) {
         if (left instanceof Value.Vector vector && right instanceof Value.Scalar scalar) {
+            take(left);
             return operate(operation, vector.columns(), scalar.values(), false);
         }
         if (left instanceof Value.Scalar scalar && right instanceof Value.Vector vector) {
+            take(right);
             return operate(operation, vector.columns(), scalar.values(), true);
         }
         List<Column> one = ((Value.Vector) left).columns();
         List<Column> other = ((Value.Vector) right).columns();
         if (operation.operator().isSet()) {
+            take(operation.operator() == InfixOperator.OR ? right : left);
             return new SetOperation(operation.operator(), operation.matching())
                     .of(one, other, grid.count());
         }
@@ -151,12 +212,19 @@ final class Evaluator {
             String label = text(parameter.orElseThrow());
             return aggregations.countValues(vector(aggregation.of()), label);
         }
-        double[] parameters = parameter.map(this::scalar).orElseGet(() -> new double[0]);
+        if (parameter.isEmpty()) {
+            Reduction reduction = new Reduction(aggregation, context, grid.count());
+            each(
+                    aggregation.of(),
+                    false,
+                    column -> reduction.add(aggregations.group(column), column));
+            return reduction.finish();
+        }
+        double[] parameters = scalar(parameter.get());
         List<Column> columns = vector(aggregation.of());
-        return switch (aggregation.aggregator()) {
-            case TOPK, BOTTOMK, LIMITK, LIMIT_RATIO -> aggregations.choose(columns, parameters);
-            default -> aggregations.reduce(columns, parameters);
-        };
+        return aggregation.aggregator() == Aggregator.QUANTILE
+                ? aggregations.quantile(columns, parameters)
+                : aggregations.choose(columns, parameters);
     }
 
     /** The end time of the range at each step. */
@@ -174,10 +242,11 @@ final class Evaluator {
                 : ((Expression.Subquery) range).millis();
     }
 
-    /** The samples that lie in the range of any step. */
-    List<RangeSamples> points(Expression range) {
+    /** Reads the samples that lie in the range of any step, series by series. */
+    void points(Expression range, Selection.Reader<RangeSamples> reader) {
         if (range instanceof Expression.Range selected) {
-            return selection.samples(selected, seen(range));
+            selection.samples(selected, seen(range), reader);
+            return;
         }
         Expression.Subquery subquery = (Expression.Subquery) range;
         Grid seen = seen(range);
@@ -185,17 +254,23 @@ final class Evaluator {
                 subquery.stepMillis() == 0 ? Context.SUBQUERY_STEP_MILLIS : subquery.stepMillis();
         long start = Math.floorDiv(seen.start() - subquery.millis(), step) * step + step;
         long count = seen.end() < start ? 0 : (seen.end() - start) / step + 1;
-        context.budget().take(count);
         if (count == 0) {
-            return List.of();
+            return;
         }
-        Grid inner = new Grid(start, step, (int) Math.min(count, Integer.MAX_VALUE - 8));
-        Value value = new Evaluator(context, inner).evaluate(subquery.of());
-        List<Column> columns =
-                value instanceof Value.Vector vector
-                        ? vector.columns()
-                        : List.of(new Column(Labels.EMPTY, ((Value.Scalar) value).values()));
-        return columns.stream().map(column -> RangeSamples.of(column, inner)).toList();
+        if (count > SUBQUERY_STEPS_MAX) {
+            throw QueryException.execution(
+                    "a subquery may have " + SUBQUERY_STEPS_MAX + " steps: use a longer step");
+        }
+        // The times and the copies of one column.
+        context.budget().takeColumn(Labels.EMPTY, 4 * count);
+        Grid inner = new Grid(start, step, (int) count);
+        Evaluator evaluator = new Evaluator(context, inner);
+        Consumer<Column> each = column -> reader.read(RangeSamples.of(column, inner));
+        if (subquery.of().type() == Expression.Type.SCALAR) {
+            each.accept(new Column(Labels.EMPTY, evaluator.scalar(subquery.of())));
+        } else {
+            evaluator.each(subquery.of(), true, each);
+        }
     }
 
     /** The labels that a selector fixes with {@code =}; {@code absent} returns them. */

@@ -234,32 +234,35 @@ final class FunctionCalls {
         Grid seen = evaluator.seen(range);
         long millis = Evaluator.millis(range);
         List<Column> results = new ArrayList<>();
-        for (RangeSamples points : evaluator.points(range)) {
-            context.budget().take(grid.count());
-            double[] values = new double[grid.count()];
-            Window window = new Window(points);
-            boolean hasHistograms = NativeHistograms.isAny(points.values());
-            for (int i = 0; i < values.length; i++) {
-                window.move(seen.time(i) - millis, seen.time(i), grid.time(i));
-                if (i % STEPS_UNTIMED == 0) {
-                    context.budget().checkTime();
-                }
-                if (window.size() == 0) {
-                    values[i] = Column.ABSENT;
-                } else if (hasHistograms) {
-                    values[i] = mixed.over(window, points, first[i], second[i]);
-                } else {
-                    values[i] = function.over(window, first[i], second[i]);
-                }
-            }
-            Column result = new Column(points.labels(), points.unnamed(), values);
-            if (!result.isEmpty()) {
-                results.add(result);
-                if (!hasHistograms) {
-                    remarkOnCounter(name, points.labels().metric(), range.start());
-                }
-            }
-        }
+        evaluator.points(
+                range,
+                points -> {
+                    double[] values = new double[grid.count()];
+                    Window window = new Window(points);
+                    boolean hasHistograms = NativeHistograms.isAny(points.values());
+                    for (int i = 0; i < values.length; i++) {
+                        window.move(seen.time(i) - millis, seen.time(i), grid.time(i));
+                        if (i % STEPS_UNTIMED == 0) {
+                            context.budget().checkTime();
+                        }
+                        if (window.size() == 0) {
+                            values[i] = Column.ABSENT;
+                        } else if (hasHistograms) {
+                            values[i] = mixed.over(window, points, first[i], second[i]);
+                        } else {
+                            values[i] = function.over(window, first[i], second[i]);
+                        }
+                    }
+                    Column result = new Column(points.labels(), points.unnamed(), values);
+                    if (!result.isEmpty()) {
+                        context.budget().takeColumn(result.labels(), values.length);
+                        results.add(result);
+                        if (!hasHistograms) {
+                            remarkOnCounter(name, points.labels().metric(), range.start());
+                        }
+                    }
+                    return values;
+                });
         return RangeFunctions.keepsName(name) ? results : context.columns().unnamed(results);
     }
 
@@ -289,13 +292,17 @@ final class FunctionCalls {
         Grid seen = evaluator.seen(range);
         long millis = Evaluator.millis(range);
         double[] values = evaluator.constant(1);
-        for (RangeSamples points : evaluator.points(range)) {
-            Window window = new Window(points);
-            for (int i = 0; i < values.length; i++) {
-                window.move(seen.time(i) - millis, seen.time(i), grid.time(i));
-                values[i] = window.size() > 0 ? Column.ABSENT : values[i];
-            }
-        }
+        evaluator.points(
+                range,
+                points -> {
+                    context.budget().checkTime();
+                    Window window = new Window(points);
+                    for (int i = 0; i < values.length; i++) {
+                        window.move(seen.time(i) - millis, seen.time(i), grid.time(i));
+                        values[i] = window.size() > 0 ? Column.ABSENT : values[i];
+                    }
+                    return values;
+                });
         Column absent = new Column(Evaluator.pinned(range), values);
         return absent.isEmpty() ? List.of() : List.of(absent);
     }

@@ -61,9 +61,9 @@ public record Histogram(
         }
     }
 
-    /** The approximate number of values that it holds, for the sample budget. */
-    int size() {
-        return 4 + positive.size() + negative.size();
+    /** Its approximate memory. */
+    int bytes() {
+        return 208 + 12 * (positive.size() + negative.size()) + 20 * shape.bounds().size();
     }
 
     Histogram times(double factor) {

@@ -51,6 +51,15 @@ public final class Labels implements Comparable<Labels> {
         return pairs.length / 2;
     }
 
+    /** The approximate memory of the labels, if they share their strings' objects with others. */
+    public int bytes() {
+        int bytes = 40 + Integer.BYTES * pairs.length;
+        for (int i = 1; i < pairs.length; i += 2) {
+            bytes += pairs[i].length();
+        }
+        return bytes;
+    }
+
     public String name(int index) {
         return pairs[2 * index];
     }

@@ -5,6 +5,8 @@ package io.windlass.metrics.promql;
  * mean whose sum would overflow is updated incrementally.
  */
 final class Mean {
+    /** The numbers that hold a mean in an array; the first is its count. */
+    static final int STATE_WIDTH = 5;
 
     private double sum;
     private double lost;
@@ -80,5 +82,47 @@ final class Mean {
             squares.addToSum(distance * (values[i] - (mean.sum + mean.lost)));
         }
         return (squares.sum + squares.lost) / count;
+    }
+
+    /** Adds to a sum that {@code state} holds in two numbers from {@code at} on. */
+    static void addToSum(double[] state, int at, double value) {
+        Mean total = sumAt(state, at);
+        total.addToSum(value);
+        state[at] = total.sum;
+        state[at + 1] = total.lost;
+    }
+
+    static double total(double[] state, int at) {
+        return sumAt(state, at).total();
+    }
+
+    private static Mean sumAt(double[] state, int at) {
+        Mean total = new Mean();
+        total.sum = state[at];
+        total.lost = state[at + 1];
+        return total;
+    }
+
+    /** Adds to a mean that {@code state} holds from {@code at} on. */
+    static void addToMean(double[] state, int at, double value) {
+        Mean one = meanAt(state, at);
+        one.add(value);
+        state[at] = (double) one.count;
+        state[at + 1] = one.sum;
+        state[at + 2] = one.lost;
+        state[at + 3] = one.mean;
+        state[at + 4] = one.stepwise ? 1 : 0;
+    }
+
+    static double mean(double[] state, int at) {
+        return meanAt(state, at).mean();
+    }
+
+    private static Mean meanAt(double[] state, int at) {
+        Mean one = sumAt(state, at + 1);
+        one.count = (long) state[at];
+        one.mean = state[at + 3];
+        one.stepwise = state[at + 4] != 0;
+        return one;
     }
 }

@@ -49,9 +49,33 @@ final class NativeHistograms {
 
     /** Stores a histogram and returns its mark. */
     double add(Histogram histogram) {
-        budget.take(histogram.size());
+        budget.takeBytes(histogram.bytes());
         all.add(histogram);
         return Series.mark(all.size() - 1);
+    }
+
+    /** The number of stored histograms. */
+    int count() {
+        return all.size();
+    }
+
+    /**
+     * Drops the histograms from {@code first} on that {@code values} lack, and renews its marks.
+     */
+    void keepOnly(int first, double[] values) {
+        if (all.size() == first) {
+            return;
+        }
+        List<Histogram> newest = all.subList(first, all.size());
+        List<Histogram> dropped = List.copyOf(newest);
+        newest.clear();
+        dropped.forEach(histogram -> budget.releaseBytes(histogram.bytes()));
+        for (int i = 0; i < values.length; i++) {
+            int place = is(values[i]) ? Series.place(values[i]) - first : -1;
+            if (place >= 0 && place < dropped.size()) {
+                values[i] = add(dropped.get(place));
+            }
+        }
     }
 
     Histogram get(double mark) {
@@ -140,40 +164,9 @@ final class NativeHistograms {
         return sum;
     }
 
-    /**
-     * The result of an aggregation over samples with histograms among them.
-     *
-     * @param numbers the number of float samples
-     * @param ofNumbers the aggregate of the float samples; absent if there are none
-     * @param marks the marks of the histogram samples
-     */
-    double aggregate(
-            Expression.Aggregation aggregation, int numbers, double ofNumbers, double[] marks) {
-        Aggregator aggregator = aggregation.aggregator();
-        switch (aggregator) {
-            case COUNT -> {
-                return numbers + marks.length;
-            }
-            case GROUP -> {
-                return 1;
-            }
-            case SUM, AVG -> {
-                if (numbers == 0) {
-                    int parts = aggregator == Aggregator.SUM ? 1 : marks.length;
-                    return total(marks, "", aggregation.start())
-                            .map(sum -> add(sum.dividedBy(parts)))
-                            .orElse(Column.ABSENT);
-                }
-                remarks.warn(
-                        "encountered a mix of histograms and floats for aggregation",
-                        aggregation.start());
-                return Column.ABSENT;
-            }
-            default -> {
-                ignored(aggregation);
-                return ofNumbers;
-            }
-        }
+    void mixed(Expression.Aggregation aggregation) {
+        remarks.warn(
+                "encountered a mix of histograms and floats for aggregation", aggregation.start());
     }
 
     /** Sums histograms; empty, with a warning, if their buckets are incompatible. */

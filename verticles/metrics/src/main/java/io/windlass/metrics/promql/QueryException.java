@@ -9,7 +9,8 @@ public final class QueryException extends RuntimeException {
     public enum Kind {
         BAD_DATA("bad_data"),
         EXECUTION("execution"),
-        TIMEOUT("timeout");
+        TIMEOUT("timeout"),
+        UNAVAILABLE("unavailable");
 
         private final String word;
 
@@ -42,6 +43,11 @@ public final class QueryException extends RuntimeException {
     /** A query that took longer than it may. */
     public static QueryException timeout(String message) {
         return new QueryException(Kind.TIMEOUT, message);
+    }
+
+    /** A query for which others leave no memory at the moment. */
+    static QueryException unavailable(String message) {
+        return new QueryException(Kind.UNAVAILABLE, message);
     }
 
     public Kind kind() {

@@ -6,7 +6,7 @@ import java.util.Deque;
 
 /** Regular expressions in the syntax of Go. Errors are {@link QueryException}s. */
 public final class Regex {
-    private static final long RESULT_SAMPLES = 10_000;
+    private static final long RESULT_SAMPLES = 3_400;
 
     private static final int SIZE_MAX = 1 << 20;
     private static final int DEPTH_MAX = 200;

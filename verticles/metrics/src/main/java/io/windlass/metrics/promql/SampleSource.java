@@ -1,18 +1,35 @@
 package io.windlass.metrics.promql;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** A store of samples, as queries read it. */
 public interface SampleSource {
 
+    /** A store without samples. */
+    SampleSource EMPTY = (matchers, fromMillis, toMillis, budget, reader) -> {};
+
     /**
-     * The series that pass all matchers, with their samples of a range of time, both ends included.
-     * Series without a sample in the range may be left out. They may come in any order, and no two
-     * have the same labels.
+     * Passes the series that pass all matchers to {@code reader}, one at a time, with their samples
+     * of a range of time, both ends included. Series without a sample in the range may be left out.
+     * They may come in any order, and no two have the same labels.
      *
-     * @param budget counts the samples of each series before they are loaded
+     * @param budget counts the samples of each series while they are loaded
      * @throws QueryException if the budget is used up
      */
-    List<Series> select(
-            List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget);
+    void read(
+            List<Matcher> matchers,
+            long fromMillis,
+            long toMillis,
+            SampleBudget budget,
+            Consumer<Series> reader);
+
+    /** The same series all at once. */
+    default List<Series> select(
+            List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget) {
+        List<Series> all = new ArrayList<>();
+        read(matchers, fromMillis, toMillis, budget, all::add);
+        return all;
+    }
 }

@@ -126,7 +126,7 @@ final class VectorMatch {
                     continue;
                 }
                 if (joined[partners[i]] == null) {
-                    context.budget().take(partners.length);
+                    context.budget().takeColumn(column.labels(), partners.length);
                     joined[partners[i]] = Column.absent(partners.length);
                 }
                 joined[partners[i]][i] = value;

@@ -1,5 +1,6 @@
 package io.windlass.metrics.remote;
 
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.WriteRequest;
 import java.io.ByteArrayOutputStream;
@@ -17,10 +18,11 @@ final class ForwardQueue {
     /** A request closes at this size, or after a second. */
     private static final int REQUEST_BYTES = 1 << 20;
 
-    private final long bytesMax;
+    private final MemoryPool memory;
     private final Map<Integer, Draft> drafts = new TreeMap<>();
     private final Queue<Request> ready = new ArrayDeque<>();
-    private long bytes;
+
+    private long draftBytes;
     private long left;
 
     /**
@@ -36,51 +38,47 @@ final class ForwardQueue {
         private int samples;
     }
 
-    /**
-     * An empty queue.
-     *
-     * @param bytesMax the length of all bodies that wait
-     */
-    ForwardQueue(long bytesMax) {
-        this.bytesMax = bytesMax;
+    /** An empty queue whose requests count in {@code memory}. */
+    ForwardQueue(MemoryPool memory) {
+        this.memory = memory;
     }
 
     void add(int tenant, SampleBatch batch) {
-        for (WriteRequest.Part part : WriteRequest.writeNumbers(batch)) {
-            add(tenant, part);
-        }
+        WriteRequest.writeNumbers(batch, part -> add(tenant, part));
     }
 
     private synchronized void add(int tenant, WriteRequest.Part part) {
         Draft draft = drafts.computeIfAbsent(tenant, first -> new Draft());
         draft.message.writeBytes(part.message());
         draft.samples += part.samples();
-        if (draft.message.size() >= REQUEST_BYTES) {
-            finish(tenant, drafts.remove(tenant));
+        draftBytes += part.message().length;
+        memory.acquire(part.message().length);
+        if (draftBytes >= Math.min(REQUEST_BYTES, memory.limit() / 8)) {
+            finish();
         }
     }
 
     private void finish(int tenant, Draft draft) {
         byte[] body = Snappy.compress(draft.message.toByteArray());
         ready.add(new Request(tenant, body, draft.samples));
-        bytes += body.length;
-        while (bytes > bytesMax) {
-            Request oldest = ready.remove();
-            bytes -= oldest.body().length;
-            left += oldest.samples();
-        }
+        memory.acquire(body.length);
     }
 
     /** Closes the open requests. Called every second. */
     synchronized void finish() {
         drafts.forEach(this::finish);
         drafts.clear();
+        memory.release(draftBytes);
+        draftBytes = 0;
+        while (memory.used() > memory.limit() && !ready.isEmpty()) {
+            next().ifPresent(this::refused);
+        }
     }
 
     /** Takes the oldest request out. */
     synchronized Optional<Request> next() {
         Optional<Request> next = Optional.ofNullable(ready.poll());
-        next.ifPresent(request -> bytes -= request.body().length);
+        next.ifPresent(request -> memory.release(request.body().length));
         return next;
     }
 

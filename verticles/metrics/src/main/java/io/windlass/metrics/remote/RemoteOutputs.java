@@ -22,7 +22,15 @@ public final class RemoteOutputs {
     public RemoteOutputs(Vertx vertx, Goals to, SampleStores stores, LongSupplier clock) {
         this.stores = stores;
         this.copies = new ReplicationWorker(vertx, to.nodes(), stores, clock);
-        this.forwarding = to.forward().map(one -> new SampleForwarding(vertx, one, to.egress()));
+        this.forwarding =
+                to.forward()
+                        .map(
+                                one ->
+                                        new SampleForwarding(
+                                                vertx,
+                                                one,
+                                                to.egress(),
+                                                stores.room().forwarding()));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.windlass.edge.cluster.PeerLink;
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,16 +17,18 @@ import org.slf4j.LoggerFactory;
 public final class ReplicationWorker {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationWorker.class);
     private static final long TURN_MILLIS = 1_000;
-
-    /** Messages beyond this limit are dropped; the gap is detected and requested later. */
-    private static final long WAITING_BYTES_MAX = 64 << 20;
+    private static final long WARN_MILLIS = 60_000;
 
     private final Vertx vertx;
     private final ClusterPeers nodes;
     private final SampleStores stores;
     private final LongSupplier clock;
     private final WorkerExecutor workers;
-    private final AtomicLong waiting = new AtomicLong();
+
+    /** Messages beyond its limit are dropped; the gap is detected and requested later. */
+    private final MemoryPool waiting;
+
+    private final AtomicLong warnedAt = new AtomicLong();
     private final AtomicBoolean isTurning = new AtomicBoolean();
     private volatile boolean isStopped;
 
@@ -40,6 +43,7 @@ public final class ReplicationWorker {
         this.nodes = nodes;
         this.stores = stores;
         this.clock = clock;
+        this.waiting = stores.room().arriving().share(stores.room().arriving().limit() / 3);
         this.workers = vertx.createSharedWorkerExecutor("samples-copies", 2);
     }
 
@@ -73,19 +77,25 @@ public final class ReplicationWorker {
 
     /** Called on the network's loop; the workers keep the order of the messages. */
     private void received(SampleReplication copies, String node, byte[] message) {
-        if (isStopped || waiting.addAndGet(message.length) > WAITING_BYTES_MAX) {
-            waiting.addAndGet(-message.length);
+        if (isStopped || (waiting.used() > 0 && waiting.free() < message.length)) {
             return;
         }
+        waiting.acquire(message.length);
         workers.executeBlocking(
                         () -> {
                             copies.received(node, message);
                             return null;
                         })
-                .onFailure(
-                        trouble ->
-                                LOG.warn("samples of node {} are not kept: {}", node, "" + trouble))
-                .onComplete(done -> waiting.addAndGet(-message.length));
+                .onFailure(trouble -> warn(node, trouble))
+                .onComplete(done -> waiting.release(message.length));
+    }
+
+    /** A full disk refuses every message, and a line for each would fill it further. */
+    private void warn(String node, Throwable trouble) {
+        if (clock.getAsLong() - warnedAt.get() > WARN_MILLIS) {
+            warnedAt.set(clock.getAsLong());
+            LOG.warn("samples of node {} are not kept: {}", node, trouble.getMessage());
+        }
     }
 
     /** Stops; later messages are dropped. */

@@ -14,6 +14,7 @@ import io.windlass.edge.node.outbound.Egress;
 import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.edge.node.outbound.RetryAfter;
 import io.windlass.kernel.effect.HttpCall;
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SampleForwarding {
     private static final Logger LOG = LoggerFactory.getLogger(SampleForwarding.class);
-    private static final long WAITING_BYTES_MAX = 64 << 20;
+
     private static final long TURN_MILLIS = 1_000;
     private static final long PAUSE_MILLIS_MAX = 30_000;
     private static final int CONNECT_MILLIS = 5_000;
@@ -41,7 +42,7 @@ public final class SampleForwarding {
     private final Vertx vertx;
     private final RemoteWriteTarget to;
     private final Egress client;
-    private final ForwardQueue queue = new ForwardQueue(WAITING_BYTES_MAX);
+    private final ForwardQueue queue;
     private final AtomicLong sent = new AtomicLong();
     private final Promise<Void> end = Promise.promise();
     private Optional<ForwardQueue.Request> current = Optional.empty();
@@ -51,7 +52,9 @@ public final class SampleForwarding {
     private boolean hasRefused;
 
     /** Creates the sender without starting it. */
-    public SampleForwarding(Vertx vertx, RemoteWriteTarget to, EgressSettings egress) {
+    public SampleForwarding(
+            Vertx vertx, RemoteWriteTarget to, EgressSettings egress, MemoryPool memory) {
+        this.queue = new ForwardQueue(memory);
         this.vertx = vertx;
         this.to = to;
         this.client =
@@ -127,14 +130,20 @@ public final class SampleForwarding {
     /** The response of the remote store. */
     private record Answer(int status, String words, long retryAfterSeconds) {
         static Future<Answer> read(HttpClientResponse response) {
-            return response.body()
+            Buffer words = Buffer.buffer();
+            response.handler(
+                    piece ->
+                            words.appendBuffer(
+                                    piece,
+                                    0,
+                                    Math.min(piece.length(), WORDS_MAX - words.length())));
+            return response.end()
                     .map(
-                            body -> {
-                                int length = Math.min(body.length(), WORDS_MAX);
-                                String words = body.getString(0, length).strip();
-                                return new Answer(
-                                        response.statusCode(), words, RetryAfter.seconds(response));
-                            });
+                            end ->
+                                    new Answer(
+                                            response.statusCode(),
+                                            words.toString().strip(),
+                                            RetryAfter.seconds(response)));
         }
     }
 

@@ -4,6 +4,7 @@ import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.metrics.remote.PeerSamples.Place;
+import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
@@ -82,10 +83,16 @@ public final class SampleReplication {
             send(new byte[0]);
             return;
         }
-        for (WriteRequest.Part part : WriteRequest.write(batch)) {
-            byte[] samples = Snappy.compress(part.message());
-            send(new Sink(Integer.BYTES + samples.length).u32(tenant).raw(samples).toBytes());
-        }
+        WriteRequest.write(
+                batch,
+                part -> {
+                    byte[] samples = Snappy.compress(part.message());
+                    send(
+                            new Sink(Integer.BYTES + samples.length)
+                                    .u32(tenant)
+                                    .raw(samples)
+                                    .toBytes());
+                });
     }
 
     private synchronized void send(byte[] samples) {
@@ -169,9 +176,11 @@ public final class SampleReplication {
 
     private void keep(int tenant, Source in) throws IOException {
         SampleStore store = stores.of(tenant);
-        SampleBatch batch = store.batch();
-        WriteRequest.read(Snappy.decompress(in.raw(in.remaining())), batch, metadata -> {});
-        store.addCopies(batch);
+        store.checkRoom();
+        try (Arrival memory = stores.room().arrivalOfCopies()) {
+            byte[] message = Snappy.decompress(in.raw(in.remaining()), memory);
+            WriteRequest.store(message, store.batch(memory), metadata -> {}, store::addCopies);
+        }
     }
 
     private void answer(String node, Place wanted) throws IOException {

@@ -3,6 +3,7 @@ package io.windlass.metrics.remote;
 import io.airlift.compress.MalformedInputException;
 import io.airlift.compress.snappy.SnappyCompressor;
 import io.airlift.compress.snappy.SnappyDecompressor;
+import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.WireException;
 import java.util.Arrays;
 
@@ -22,9 +23,10 @@ public final class Snappy {
     /**
      * Decompresses a body. Checks its declared length before allocating memory.
      *
+     * @param arrival counts the result
      * @throws WireException if it is not compressed, or too long
      */
-    public static byte[] decompress(byte[] body) {
+    public static byte[] decompress(byte[] body, Arrival arrival) {
         try {
             int length = SnappyDecompressor.getUncompressedLength(body, 0);
             if (length < 0 || length > MESSAGE_BYTES_MAX) {
@@ -33,6 +35,7 @@ public final class Snappy {
                                 + MESSAGE_BYTES_MAX
                                 + " bytes: send fewer samples");
             }
+            arrival.take(length);
             byte[] message = new byte[length];
             int count =
                     new SnappyDecompressor().decompress(body, 0, body.length, message, 0, length);

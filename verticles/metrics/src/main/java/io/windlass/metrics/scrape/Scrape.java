@@ -4,10 +4,10 @@ import io.windlass.metrics.ingest.Exposition;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.WireException;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
@@ -19,11 +19,15 @@ import java.util.Map;
 public final class Scrape {
     private static final double STALE = Double.longBitsToDouble(Series.STALE);
     private static final int SERIES_MAX = 200_000;
+
+    /** The memory of a known series beside its text and its key. */
+    private static final int KNOWN_BYTES = 128;
+
     private static final double MILLIS = 1_000;
 
     private final Target target;
     private final MetricMetadata metadata;
-    private final Map<String, Known> known = new HashMap<>();
+    private Map<String, Known> known = new HashMap<>();
     private int round;
     private boolean isEnded;
 
@@ -53,15 +57,19 @@ public final class Scrape {
      * Keeps the samples of a scrape.
      *
      * @param startMillis the time of samples that have none
+     * @param arrival counts its samples until they are stored
      * @throws WireException if the page cannot be read; none of its samples are kept
      */
-    synchronized void succeeded(SampleStore store, Page page, long startMillis, long tookMillis)
-            throws IOException {
+    synchronized void succeeded(
+            SampleStore store, Page page, long startMillis, long tookMillis, Arrival arrival) {
         if (isEnded) {
             return;
         }
+        if (!target.isOwn()) {
+            store.checkRoom();
+        }
         round++;
-        SampleBatch batch = store.batch();
+        SampleBatch batch = batch(store, arrival);
         int before = known.size();
         int[] samples = {0};
         new Exposition(
@@ -71,7 +79,7 @@ public final class Scrape {
                             @Override
                             public void sample(String series, double value, long timeMillis) {
                                 samples[0]++;
-                                byte[] key = key(series);
+                                byte[] key = key(series, store);
                                 batch.series(key, 0, key.length);
                                 batch.add(timeMillis < 0 ? startMillis : timeMillis, value);
                             }
@@ -83,7 +91,7 @@ public final class Scrape {
                         })
                 .read();
         int added = known.size() - before;
-        end(batch, startMillis);
+        end(store, batch, startMillis);
         report(batch, startMillis, 1, tookMillis / MILLIS, samples[0], added);
         SampleBatch.Outcome outcome = store.add(batch);
         if (outcome.refused() > 0) {
@@ -92,35 +100,50 @@ public final class Scrape {
     }
 
     /** Ends all series of a target that does not answer. */
-    synchronized void failed(SampleStore store, long startMillis, long tookMillis)
-            throws IOException {
+    synchronized void failed(SampleStore store, long startMillis, long tookMillis) {
         if (isEnded) {
             return;
         }
         round++;
-        SampleBatch batch = store.batch();
-        end(batch, startMillis);
+        SampleBatch batch = batch(store, Arrival.uncounted());
+        end(store, batch, startMillis);
         report(batch, startMillis, 0, tookMillis / MILLIS, 0, 0);
         store.add(batch);
     }
 
     /** Ends all series, those about the target too; a scrape that ends later keeps nothing. */
-    synchronized void ended(SampleStore store, long timeMillis) throws IOException {
+    synchronized void ended(SampleStore store, long timeMillis) {
         isEnded = true;
         round++;
-        SampleBatch batch = store.batch();
-        end(batch, timeMillis);
+        SampleBatch batch = batch(store, Arrival.uncounted());
+        end(store, batch, timeMillis);
         report(batch, timeMillis, STALE, STALE, STALE, STALE);
         store.add(batch);
     }
 
-    private byte[] key(String series) {
+    /** Forgets all series without ending them: another node goes on with the target. */
+    synchronized void handedOver(SampleStore store) {
+        isEnded = true;
+        known.forEach((series, one) -> store.countCache(-bytes(series, one), target.isOwn()));
+        known = new HashMap<>();
+    }
+
+    private SampleBatch batch(SampleStore store, Arrival arrival) {
+        return target.isOwn() ? store.ownBatch() : store.batch(arrival);
+    }
+
+    private static long bytes(String series, Known one) {
+        return (long) KNOWN_BYTES + series.length() + one.key.length;
+    }
+
+    private byte[] key(String series, SampleStore store) {
         Known one = known.get(series);
         if (one == null) {
             if (known.size() >= SERIES_MAX) {
                 throw new WireException("the target has more than " + SERIES_MAX + " series");
             }
             one = new Known(SampleBatch.key(merged(Exposition.labels(series))));
+            store.countCache(bytes(series, one), target.isOwn());
             known.put(series, one);
         }
         one.round = round;
@@ -142,14 +165,21 @@ public final class Scrape {
         return Labels.of(merged);
     }
 
-    private void end(SampleBatch batch, long timeMillis) {
-        for (Iterator<Known> all = known.values().iterator(); all.hasNext(); ) {
-            Known one = all.next();
+    private void end(SampleStore store, SampleBatch batch, long timeMillis) {
+        for (Iterator<Map.Entry<String, Known>> all = known.entrySet().iterator();
+                all.hasNext(); ) {
+            Map.Entry<String, Known> entry = all.next();
+            Known one = entry.getValue();
             if (one.round != round) {
                 batch.series(one.key, 0, one.key.length);
                 batch.add(timeMillis, STALE);
+                store.countCache(-bytes(entry.getKey(), one), target.isOwn());
                 all.remove();
             }
+        }
+        if (known.isEmpty()) {
+            // A hash table never shrinks.
+            known = new HashMap<>();
         }
     }
 

@@ -16,6 +16,7 @@ import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.edge.node.outbound.ResponseBody;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.metrics.ingest.Exposition;
+import io.windlass.metrics.tsdb.Arrival;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +28,12 @@ public final class ScrapeClient {
     private static final int BYTES_MAX = 32 << 20;
     public static final int TIMEOUT_MILLIS = 10_000;
     private static final int CONNECTIONS = 4;
+
+    /** The memory for a byte of a page: in a growing buffer, and in a string. */
+    private static final int PAGE_EXPANSION = 3;
+
+    /** The memory for a byte of a list of targets, which becomes a tree of objects. */
+    private static final int LIST_EXPANSION = 24;
 
     private final Vertx vertx;
     private final Context context;
@@ -54,11 +61,13 @@ public final class ScrapeClient {
     }
 
     /** The metrics of a target. */
-    Future<Scrape.Page> metrics(int tenant, String address) {
+    Future<Scrape.Page> metrics(int tenant, String address, Arrival arrival) {
         return get(
                 tenant,
                 address,
                 Exposition.ACCEPT,
+                arrival,
+                PAGE_EXPANSION,
                 (response, body) -> {
                     String type = response.getHeader(HttpHeaders.CONTENT_TYPE);
                     String text = body.toString(StandardCharsets.UTF_8);
@@ -66,8 +75,14 @@ public final class ScrapeClient {
                 });
     }
 
-    Future<byte[]> http(int tenant, String address) {
-        return get(tenant, address, "application/json", (response, body) -> body.getBytes());
+    Future<byte[]> http(int tenant, String address, Arrival arrival) {
+        return get(
+                tenant,
+                address,
+                "application/json",
+                arrival,
+                LIST_EXPANSION,
+                (response, body) -> body.getBytes());
     }
 
     /** Whether the jobs of {@code tenant} may name files of this host and private addresses. */
@@ -75,7 +90,7 @@ public final class ScrapeClient {
         return isLegacy || tenant == Principal.OWNER;
     }
 
-    Future<byte[]> file(int tenant, String path) {
+    Future<byte[]> file(int tenant, String path, Arrival arrival) {
         if (!isOwner(tenant)) {
             return Future.failedFuture(Scrapes.NO_FILES);
         }
@@ -85,6 +100,7 @@ public final class ScrapeClient {
                     if (!Files.isRegularFile(file) || Files.size(file) > BYTES_MAX) {
                         throw new IOException(path + " is not a file of at most 32 MiB");
                     }
+                    arrival.take(LIST_EXPANSION * Files.size(file));
                     return Files.readAllBytes(file);
                 });
     }
@@ -93,7 +109,13 @@ public final class ScrapeClient {
         T make(HttpClientResponse response, Buffer body);
     }
 
-    private <T> Future<T> get(int tenant, String address, String accept, Maker<T> maker) {
+    private <T> Future<T> get(
+            int tenant,
+            String address,
+            String accept,
+            Arrival arrival,
+            long expansion,
+            Maker<T> maker) {
         Promise<T> page = Promise.promise();
         context.runOnContext(
                 begin -> {
@@ -111,7 +133,7 @@ public final class ScrapeClient {
                                                         page.future()))
                                 .compose(
                                         response ->
-                                                ResponseBody.read(response, BYTES_MAX)
+                                                read(response, arrival, expansion)
                                                         .map(body -> maker.make(response, body)))
                                 .timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                                 .onComplete(page);
@@ -126,5 +148,10 @@ public final class ScrapeClient {
     private static Future<HttpClientResponse> send(HttpClientRequest request, Future<?> page) {
         page.onFailure(failure -> request.reset());
         return request.send();
+    }
+
+    private static Future<Buffer> read(
+            HttpClientResponse response, Arrival arrival, long expansion) {
+        return ResponseBody.read(response, BYTES_MAX, bytes -> arrival.take(expansion * bytes));
     }
 }

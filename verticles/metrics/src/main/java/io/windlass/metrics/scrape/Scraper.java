@@ -5,6 +5,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.windlass.metrics.ingest.MetricMetadata;
+import io.windlass.metrics.tsdb.Arrival;
+import io.windlass.metrics.tsdb.NoRoomException;
+import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
 import io.windlass.metrics.tsdb.WireException;
 import java.io.IOException;
@@ -43,7 +46,8 @@ public final class Scraper {
 
     /** Gets the page of a target. */
     public interface Fetch {
-        Future<Scrape.Page> page();
+        /** Gets the page, whose memory counts in {@code arrival}. */
+        Future<Scrape.Page> page(Arrival arrival);
     }
 
     /**
@@ -81,12 +85,14 @@ public final class Scraper {
      */
     void stop(boolean isHandedOver) {
         around.context().runOnContext(end -> isStopped = true);
-        if (isHandedOver) {
-            return;
-        }
         keep(
                 () -> {
-                    scrape.ended(around.stores().of(target.tenant()), around.clock().getAsLong());
+                    SampleStore store = around.stores().of(target.tenant());
+                    if (isHandedOver) {
+                        scrape.handedOver(store);
+                    } else {
+                        scrape.ended(store, around.clock().getAsLong());
+                    }
                     return null;
                 });
     }
@@ -105,23 +111,26 @@ public final class Scraper {
         }
         long now = around.clock().getAsLong();
         long start = Math.abs(now - due) <= LATE_MILLIS ? due : now;
-        fetch.page()
+        Arrival arrival = around.stores().room().arrival(target.tenant());
+        fetch.page(arrival)
                 .transform(
                         done -> {
                             long took = around.clock().getAsLong() - now;
                             return done.succeeded()
-                                    ? keep(() -> succeeded(done.result(), start, took))
+                                    ? keep(() -> succeeded(done.result(), start, took, arrival))
                                     : keep(() -> failed(done.cause(), start, took));
                         })
+                .onComplete(done -> arrival.close())
                 .onComplete(done -> around.context().runOnContext(next -> waitForNext()));
     }
 
-    private Void succeeded(Scrape.Page page, long start, long took) throws IOException {
+    private Void succeeded(Scrape.Page page, long start, long took, Arrival arrival)
+            throws IOException {
         try {
-            scrape.succeeded(around.stores().of(target.tenant()), page, start, took);
+            scrape.succeeded(around.stores().of(target.tenant()), page, start, took, arrival);
             state = new State("up", "", start, took);
             return null;
-        } catch (WireException unreadable) {
+        } catch (WireException | NoRoomException unreadable) {
             return failed(unreadable, start, took);
         }
     }

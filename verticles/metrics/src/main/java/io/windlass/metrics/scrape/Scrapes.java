@@ -2,6 +2,7 @@ package io.windlass.metrics.scrape;
 
 import io.vertx.core.Future;
 import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.tsdb.Arrival;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,7 +113,9 @@ public final class Scrapes {
                                                     key,
                                                     job,
                                                     "file",
-                                                    pages.file(job.tenant(), path)));
+                                                    arrival ->
+                                                            pages.file(
+                                                                    job.tenant(), path, arrival)));
                     job.http()
                             .ifPresent(
                                     address ->
@@ -119,13 +123,20 @@ public final class Scrapes {
                                                     key,
                                                     job,
                                                     "http",
-                                                    pages.http(job.tenant(), address)));
+                                                    arrival ->
+                                                            pages.http(
+                                                                    job.tenant(),
+                                                                    address,
+                                                                    arrival)));
                 });
     }
 
     /** Keeps the targets it knows when the source does not answer: it may be away for a while. */
-    private void discover(String key, ScrapeJob job, String kind, Future<byte[]> source) {
-        source.compose(
+    private void discover(
+            String key, ScrapeJob job, String kind, Function<Arrival, Future<byte[]>> source) {
+        Arrival arrival = around.stores().room().arrival(job.tenant());
+        source.apply(arrival)
+                .compose(
                         bytes ->
                                 around.workers()
                                         .executeBlocking(
@@ -137,6 +148,7 @@ public final class Scrapes {
                                                             ScrapeJob.groups(bytes));
                                                     return null;
                                                 }))
+                .onComplete(done -> arrival.close())
                 .onFailure(
                         problem ->
                                 LOG.warn(
@@ -168,7 +180,7 @@ public final class Scrapes {
                 });
         List<Target> gone =
                 scrapers.keySet().stream()
-                        .filter(target -> !wanted.contains(target) && !isOwn(target))
+                        .filter(target -> !wanted.contains(target) && !target.isOwn())
                         .toList();
         if (wanted.size() >= TARGETS_MAX) {
             LOG.warn("the jobs name {} targets; a node scrapes {}", wanted.size(), TARGETS_MAX);
@@ -180,15 +192,12 @@ public final class Scrapes {
                         new Scraper(
                                 around,
                                 target,
-                                () -> pages.metrics(target.tenant(), target.address()));
+                                arrival ->
+                                        pages.metrics(target.tenant(), target.address(), arrival));
                 scrapers.put(target, scraper);
                 scraper.start();
             }
         }
-    }
-
-    private static boolean isOwn(Target target) {
-        return target.address().isEmpty();
     }
 
     private static String key(int tenant, String name) {

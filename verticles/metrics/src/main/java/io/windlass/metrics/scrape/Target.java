@@ -13,4 +13,9 @@ public record Target(int tenant, String address, Labels labels, long intervalMil
     public String job() {
         return labels.get("job");
     }
+
+    /** Whether this is the node itself. */
+    boolean isOwn() {
+        return address.isEmpty();
+    }
 }

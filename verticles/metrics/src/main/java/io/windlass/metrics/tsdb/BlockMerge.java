@@ -3,13 +3,11 @@ package io.windlass.metrics.tsdb;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /** Writes one block from the samples of others. */
 final class BlockMerge {
-    /** The most samples of one series that are sorted in memory; further chunks are copied. */
-    private static final int ORDERED_MAX = 2_000_000;
 
     private final Blocks blocks;
     private final List<SampleBlock> sources;
@@ -40,6 +38,11 @@ final class BlockMerge {
      */
     record Erasure(BitSet series, long fromMillis, long toMillis) {
         static final Erasure NONE = new Erasure(new BitSet(), 0, 0);
+
+        boolean covers(long day) {
+            return fromMillis <= day * BlockName.DAY_MILLIS
+                    && toMillis >= (day + 1) * BlockName.DAY_MILLIS - 1;
+        }
     }
 
     /**
@@ -47,15 +50,20 @@ final class BlockMerge {
      *
      * @param kinds of the series by their numbers
      */
-    Optional<SampleBlock> write(Map<Integer, Downsampling.Kind> kinds) throws IOException {
+    Optional<SampleBlock> write(IntFunction<Downsampling.Kind> kinds) throws IOException {
         BitSet series = new BitSet();
         sources.forEach(source -> source.series(series::set));
-        boolean isEmpty = true;
+        if (erasure.covers(name.day())) {
+            series.andNot(erasure.series());
+        }
+        if (series.isEmpty()) {
+            return Optional.empty();
+        }
         try (BlockWriter writer = blocks.write(name)) {
             for (int id = series.nextSetBit(0); id >= 0; id = series.nextSetBit(id + 1)) {
-                isEmpty &= !add(id, kinds.getOrDefault(id, Downsampling.Kind.OTHER), writer);
+                add(id, kinds.apply(id), writer);
             }
-            if (isEmpty) {
+            if (writer.isEmpty()) {
                 return Optional.empty();
             }
             writer.finish();
@@ -63,47 +71,24 @@ final class BlockMerge {
         return Optional.of(blocks.open(name));
     }
 
-    private boolean add(int id, Downsampling.Kind kind, BlockWriter writer) throws IOException {
-        samples.clear();
-        long left = ORDERED_MAX;
-        Bits rest = new Bits();
+    private void add(int id, Downsampling.Kind kind, BlockWriter writer) throws IOException {
         for (SampleBlock source : sources) {
-            byte[] chunks = source.chunks(id);
-            for (int at = 0; at < chunks.length - Bits.SLACK; ) {
-                Chunk.Head head = Chunk.Head.read(chunks, at);
-                left -= head.count();
-                if (left >= 0) {
-                    read(id, chunks, head);
-                } else {
-                    copy(id, chunks, head, kind, rest);
+            ChunkCursor chunks = source.chunks(id);
+            while (chunks.read(Long.MIN_VALUE, Long.MAX_VALUE, samples)) {
+                if (samples.size() >= BlockWriter.ORDERED_MAX) {
+                    flush(id, kind, writer);
                 }
-                at = head.end();
             }
         }
+        flush(id, kind, writer);
+    }
+
+    private void flush(int id, Downsampling.Kind kind, BlockWriter writer) throws IOException {
+        if (erasure.series().get(id)) {
+            samples.removeWithin(0, erasure.fromMillis(), erasure.toMillis());
+        }
         samples.order();
-        SampleList kept = thinning.map(one -> one.of(samples, kind)).orElse(samples);
-        writer.add(id, kept, rest);
-        return kept.size() > 0 || rest.length() > 0;
-    }
-
-    private void read(int id, byte[] chunks, Chunk.Head head) {
-        int start = samples.size();
-        Chunk.read(chunks, head, samples);
-        if (erasure.series().get(id)) {
-            samples.removeWithin(start, erasure.fromMillis(), erasure.toMillis());
-        }
-    }
-
-    /** Filters and downsamples one chunk without sorting it among the others. */
-    private void copy(int id, byte[] chunks, Chunk.Head head, Downsampling.Kind kind, Bits into) {
-        SampleList one = new SampleList(head.count());
-        Chunk.read(chunks, head, one);
-        if (erasure.series().get(id)) {
-            one.removeWithin(0, erasure.fromMillis(), erasure.toMillis());
-        }
-        SampleList kept = thinning.map(thin -> thin.of(one, kind)).orElse(one);
-        if (kept.size() > 0) {
-            Chunk.write(kept, 0, kept.size(), into);
-        }
+        writer.add(id, thinning.map(one -> one.of(samples, kind)).orElse(samples));
+        samples.clear();
     }
 }

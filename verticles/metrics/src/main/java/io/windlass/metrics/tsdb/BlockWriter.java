@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.zip.CRC32C;
 
 /**
  * Writes a block, series by series in the order of their numbers; {@link SampleBlock} reads it.
@@ -33,12 +34,16 @@ final class BlockWriter implements Closeable {
     /** Longer chunks take less space, shorter ones are read faster for a short time. */
     private static final int CHUNK_SAMPLES = 480;
 
+    /** The most samples of a series that are sorted in memory; readers sort longer series. */
+    static final int ORDERED_MAX = 100_000;
+
     private static final int BUFFER_BYTES = 1 << 18;
 
     private final Path file;
     private final Path draft;
     private final FileChannel channel;
-    private final Bits region = new Bits();
+    private final Bits chunk = new Bits();
+    private final CRC32C checksum = new CRC32C();
     private ByteBuffer out = ByteBuffer.allocate(BUFFER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private int[] directory = new int[1 << 10];
     private int series;
@@ -52,36 +57,52 @@ final class BlockWriter implements Closeable {
         out.putInt(MAGIC).putInt(VERSION);
     }
 
-    /** Writes the samples of the next series, which are in order. */
+    /** Appends sorted samples to the current series, or to the next one. */
     void add(int id, SampleList samples) throws IOException {
-        add(id, samples, new Bits());
-    }
-
-    /**
-     * Writes the samples of the next series, followed by its chunks; writes nothing if there are
-     * none.
-     */
-    void add(int id, SampleList samples, Bits chunks) throws IOException {
-        region.clear();
+        if (samples.size() > 0 && (series == 0 || directory[2 * series - 2] != id)) {
+            beginRegion(id);
+        }
         for (int from = 0; from < samples.size(); from += CHUNK_SAMPLES) {
-            int to = Math.min(samples.size(), from + CHUNK_SAMPLES);
-            Chunk.write(samples, from, to, region);
-        }
-        region.putBytes(chunks.array(), chunks.length());
-        if (region.length() > 0) {
-            add(id, region.array(), region.length());
+            chunk.clear();
+            Chunk.write(samples, from, Math.min(samples.size(), from + CHUNK_SAMPLES), chunk);
+            room(chunk.length());
+            out.put(chunk.array(), 0, chunk.length());
+            checksum.update(chunk.array(), 0, chunk.length());
         }
     }
 
-    private void add(int id, byte[] chunks, int length) throws IOException {
+    private void beginRegion(int id) throws IOException {
+        endRegion();
         if (2 * series == directory.length) {
             directory = Arrays.copyOf(directory, 2 * directory.length);
         }
         directory[2 * series] = id;
         directory[2 * series + 1] = Math.toIntExact(length());
         series++;
-        room(Integer.BYTES + length);
-        out.putInt(Hashes.crc32c(chunks, 0, length)).put(chunks, 0, length);
+        room(Integer.BYTES);
+        out.putInt(0);
+    }
+
+    /** Puts the checksum in front of the current region, which may be in the file already. */
+    private void endRegion() throws IOException {
+        if (series == 0) {
+            return;
+        }
+        long start = directory[2 * series - 1];
+        if (start >= written) {
+            out.putInt((int) (start - written), (int) checksum.getValue());
+        } else {
+            ByteBuffer sum = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+            sum.putInt(0, (int) checksum.getValue());
+            while (sum.hasRemaining()) {
+                channel.write(sum, start + sum.position());
+            }
+        }
+        checksum.reset();
+    }
+
+    boolean isEmpty() {
+        return series == 0;
     }
 
     /** The bytes of the regions so far. */
@@ -91,6 +112,7 @@ final class BlockWriter implements Closeable {
 
     /** Writes the footer, syncs the file and renames it. */
     void finish() throws IOException {
+        endRegion();
         int start = Math.toIntExact(length());
         ByteBuffer entries =
                 ByteBuffer.allocate(series * ENTRY_BYTES).order(ByteOrder.LITTLE_ENDIAN);

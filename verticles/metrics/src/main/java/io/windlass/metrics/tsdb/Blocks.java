@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -17,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The blocks of a store, in the order in which their samples came. Changed by one thread at a time,
- * read by any.
+ * The blocks of a store, in the order in which their samples came. One thread at a time removes
+ * blocks; any thread adds and reads them.
  */
 final class Blocks {
     private static final Logger LOG = LoggerFactory.getLogger(Blocks.class);
@@ -115,6 +116,24 @@ final class Blocks {
         return all.stream().mapToInt(SampleBlock::lastSeries).max().orElse(0);
     }
 
+    /** The ids of the series that have samples in any block. */
+    BitSet series() {
+        BitSet ids = new BitSet();
+        all.forEach(block -> block.series(ids::set));
+        return ids;
+    }
+
+    /** The day of the oldest block; the largest number if there is none. */
+    long firstDay() {
+        List<SampleBlock> now = all;
+        return now.isEmpty() ? Long.MAX_VALUE : now.get(0).name().day();
+    }
+
+    /** Releases the mappings of a store that does not open. */
+    void unmapAll() {
+        all.forEach(this::unmap);
+    }
+
     long length() {
         return all.stream().mapToLong(SampleBlock::length).sum();
     }
@@ -131,11 +150,13 @@ final class Blocks {
 
     /** Replaces {@code old} with {@code fresh}, atomically for readers. */
     void replace(Collection<SampleBlock> old, Collection<SampleBlock> fresh) throws IOException {
-        List<SampleBlock> next = new ArrayList<>(all);
-        next.removeAll(old);
-        next.addAll(fresh);
-        next.sort(Comparator.comparing(SampleBlock::name, BlockName.ORDER));
-        all = List.copyOf(next);
+        synchronized (this) {
+            List<SampleBlock> next = new ArrayList<>(all);
+            next.removeAll(old);
+            next.addAll(fresh);
+            next.sort(Comparator.comparing(SampleBlock::name, BlockName.ORDER));
+            all = List.copyOf(next);
+        }
         for (SampleBlock block : old) {
             unmap(block);
             if (fresh.stream().anyMatch(one -> one.name().equals(block.name()))) {

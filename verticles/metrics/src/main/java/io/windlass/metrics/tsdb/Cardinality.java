@@ -11,8 +11,17 @@ public final class Cardinality {
 
     private final SeriesIndex index;
 
-    Cardinality(SeriesIndex index) {
+    private final int active;
+    private final int ended;
+    private final int seriesMax;
+    private final Allowance memory;
+
+    Cardinality(SeriesIndex index, int active, int ended, int seriesMax, Allowance memory) {
         this.index = index;
+        this.active = active;
+        this.ended = ended;
+        this.seriesMax = seriesMax;
+        this.memory = memory;
     }
 
     /**
@@ -22,13 +31,19 @@ public final class Cardinality {
      */
     public record Count(String name, int count) {}
 
+    /** The active series, which count against the limit. */
     public int series() {
-        return index.size();
+        return active;
+    }
+
+    /** The series that have ended and still have samples. */
+    public int ended() {
+        return ended;
     }
 
     /** The tenant's series limit. */
     public int seriesMax() {
-        return index.seriesMax();
+        return seriesMax;
     }
 
     /** The metrics with the most series. */
@@ -42,7 +57,7 @@ public final class Cardinality {
     /** The labels with the most values. */
     public List<Count> labels(int limit) {
         return index.names().stream()
-                .map(name -> new Count(name, index.values(name).size()))
+                .map(name -> new Count(name, index.valueCount(name)))
                 .sorted(Comparator.comparingInt(Count::count).reversed())
                 .limit(limit)
                 .toList();
@@ -55,15 +70,19 @@ public final class Cardinality {
                         .map(metric -> metric.name() + " (" + metric.count() + ")")
                         .collect(Collectors.joining(", "));
         String limit =
-                index.size() < index.seriesMax()
-                        ? "whose labels take all the memory that metrics.series and the heap allow"
-                        : "as many as metrics.series allows";
+                active < seriesMax
+                        ? " and "
+                                + ended
+                                + " that have ended; labels may take "
+                                + SampleRoom.LABELS_PERCENT
+                                + "% of their part, and "
+                                + memory.shortage()
+                        : ", as many as metrics.series allows";
         return "there are "
-                + index.size()
-                + " series, "
+                + active
+                + " series"
                 + limit
-                + ". Most are of "
-                + worst
+                + (worst.isEmpty() ? "" : ". Most are of " + worst)
                 + ": drop labels with many values, delete series, or raise the setting";
     }
 }

@@ -100,16 +100,17 @@ final class Chunk {
         }
     }
 
-    /** Appends the samples of a chunk that lie in a time range; returns their number. */
-    static int readWithin(
+    /** Appends the samples of a chunk that lie in a time range. */
+    static void readWithin(
             byte[] bytes, Head head, long fromMillis, long toMillis, SampleList into) {
         if (!head.touches(fromMillis, toMillis)) {
-            return 0;
+            return;
         }
         int start = into.size();
         read(bytes, head, into);
-        into.keepWithin(start, fromMillis, toMillis);
-        return into.size() - start;
+        if (head.first() < fromMillis || head.last() > toMillis) {
+            into.keepWithin(start, fromMillis, toMillis);
+        }
     }
 
     /** Appends the samples of a chunk to a list. */
@@ -125,10 +126,7 @@ final class Chunk {
         }
         int kind = (int) in.get(KIND_BITS);
         if (kind != TOTALS) {
-            double[] values = readValues(in, kind, numbers);
-            for (int i = 0; i < count; i++) {
-                into.add(times[i], values[i]);
-            }
+            into.addAll(times, readValues(in, kind, numbers));
             return;
         }
         double[] counts = readValues(in, (int) in.get(KIND_BITS), numbers);

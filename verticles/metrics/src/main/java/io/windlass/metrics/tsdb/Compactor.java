@@ -4,11 +4,12 @@ import io.windlass.metrics.tsdb.BlockMerge.Erasure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Compacts, downsamples and deletes blocks. Not thread-safe. */
@@ -20,14 +21,18 @@ final class Compactor {
     static final long JOINED_BYTES_MAX = 1L << 30;
 
     private final Blocks blocks;
-    private final SeriesIndex index;
+    private final Supplier<IntFunction<Downsampling.Kind>> kinds;
     private final long joinedBytesMax;
     private volatile Retention retention;
 
-    Compactor(Blocks blocks, SeriesIndex index, Retention retention, long joinedBytesMax) {
+    Compactor(
+            Blocks blocks,
+            Supplier<IntFunction<Downsampling.Kind>> kinds,
+            Retention retention,
+            long joinedBytesMax) {
         this.joinedBytesMax = joinedBytesMax;
         this.blocks = blocks;
-        this.index = index;
+        this.kinds = kinds;
         this.retention = retention;
     }
 
@@ -39,8 +44,12 @@ final class Compactor {
         retention = next;
     }
 
-    /** Compacts, downsamples or deletes the blocks of each day, according to its age. */
-    void maintain(long nowMillis) throws IOException {
+    /**
+     * Compacts, downsamples or deletes the blocks of each day, according to its age.
+     *
+     * @param hasDiskRoom false to rewrite only the blocks that shrink by it
+     */
+    void maintain(long nowMillis, boolean hasDiskRoom) throws IOException {
         long today = BlockName.dayOf(nowMillis);
         Map<Long, List<SampleBlock>> days =
                 blocks.all().stream()
@@ -50,18 +59,18 @@ final class Compactor {
                                         TreeMap::new,
                                         Collectors.toList()));
         Attempts attempts = new Attempts();
-        days.forEach((day, all) -> attempts.attempt(() -> maintain(all, today - day)));
+        days.forEach((day, all) -> attempts.attempt(() -> maintain(all, today - day, hasDiskRoom)));
         attempts.finish();
     }
 
-    private void maintain(List<SampleBlock> day, long age) throws IOException {
+    private void maintain(List<SampleBlock> day, long age, boolean hasDiskRoom) throws IOException {
         Optional<Resolution> wanted = retention.after(age);
         if (wanted.isEmpty()) {
             blocks.replace(day, List.of());
             return;
         }
         for (List<SampleBlock> run : runs(day)) {
-            if (isJoinDue(run, age, wanted.get())) {
+            if (isFiner(run, wanted.get()) || (hasDiskRoom && isJoinDue(run, age))) {
                 join(run, wanted.get());
             }
         }
@@ -83,9 +92,12 @@ final class Compactor {
     }
 
     /** A day becomes one block once late samples have had a further day to arrive. */
-    private static boolean isJoinDue(List<SampleBlock> run, long age, Resolution wanted) {
-        return run.size() > (age > 1 ? 1 : DAY_BLOCKS_MAX)
-                || run.stream().anyMatch(block -> block.name().resolution().compareTo(wanted) < 0);
+    private static boolean isJoinDue(List<SampleBlock> run, long age) {
+        return run.size() > (age > 1 ? 1 : DAY_BLOCKS_MAX);
+    }
+
+    private static boolean isFiner(List<SampleBlock> run, Resolution wanted) {
+        return run.stream().anyMatch(block -> block.name().resolution().compareTo(wanted) < 0);
     }
 
     private void join(List<SampleBlock> day, Resolution wanted) throws IOException {
@@ -101,39 +113,24 @@ final class Compactor {
         }
         BlockName name = new BlockName(day.get(0).name().day(), first, last, resolution);
         Optional<SampleBlock> joined =
-                new BlockMerge(blocks, day, name, Erasure.NONE).write(kinds());
+                new BlockMerge(blocks, day, name, Erasure.NONE).write(kinds.get());
         blocks.replace(day, joined.stream().toList());
     }
 
-    /** Rewrites the affected blocks without the erased samples. */
+    /** Rewrites the affected blocks without the erased samples, also behind one that fails. */
     void erase(Erasure erasure) throws IOException {
+        Attempts attempts = new Attempts();
+        IntFunction<Downsampling.Kind> known = kinds.get();
         for (SampleBlock block : blocks.all()) {
             BitSet touched = new BitSet();
             block.series(touched::set);
             if (block.name().touches(erasure.fromMillis(), erasure.toMillis())
                     && touched.intersects(erasure.series())) {
-                Optional<SampleBlock> rest =
-                        new BlockMerge(blocks, List.of(block), block.name(), erasure)
-                                .write(kinds());
-                blocks.replace(List.of(block), rest.stream().toList());
+                BlockMerge rest = new BlockMerge(blocks, List.of(block), block.name(), erasure);
+                attempts.attempt(
+                        () -> blocks.replace(List.of(block), rest.write(known).stream().toList()));
             }
         }
-    }
-
-    /** The series of which no block has a sample. */
-    List<StoredSeries> unused() {
-        BitSet used = new BitSet();
-        blocks.all().forEach(block -> block.series(used::set));
-        List<StoredSeries> unused = new ArrayList<>(index.all());
-        unused.removeIf(series -> used.get(series.id));
-        return unused;
-    }
-
-    private Map<Integer, Downsampling.Kind> kinds() {
-        Map<Integer, Downsampling.Kind> kinds = new HashMap<>();
-        for (StoredSeries series : index.all()) {
-            kinds.put(series.id, Downsampling.Kind.of(series));
-        }
-        return kinds;
+        attempts.finish();
     }
 }

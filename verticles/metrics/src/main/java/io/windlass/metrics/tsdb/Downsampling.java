@@ -31,8 +31,8 @@ final class Downsampling {
         PART,
         OTHER;
 
-        static Kind of(StoredSeries series) {
-            return series.isPart ? PART : isCounter(series.labels) ? COUNTER : OTHER;
+        static Kind of(Labels labels) {
+            return HistogramParts.isPart(labels) ? PART : isCounter(labels) ? COUNTER : OTHER;
         }
     }
 

@@ -20,6 +20,10 @@ import java.util.TreeMap;
  */
 final class HistogramWire {
     private static final int BYTES_MAX = 1 << 18;
+
+    /** The most memory for a byte of the message: it may be a bucket, in three maps. */
+    private static final int EXPANSION = 256;
+
     private static final int GAUGE = 3;
     private static final int SCHEMA_MIN = -4;
     private static final int SCHEMA_MAX = 8;
@@ -100,6 +104,13 @@ final class HistogramWire {
             throw new WireException(
                     "a native histogram has more than " + BYTES_MAX + " bytes: use fewer buckets");
         }
+        long bytes = (long) EXPANSION * in.remaining();
+        batch.arrival().take(bytes);
+        add(in, batch);
+        batch.arrival().release(bytes);
+    }
+
+    private static void add(WireReader in, SampleBatch batch) {
         HistogramWire wire = new HistogramWire();
         while (in.hasNext()) {
             wire.field(in.tag(), in);

@@ -8,15 +8,14 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,11 +33,13 @@ import org.slf4j.LoggerFactory;
 final class RecordFile implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(RecordFile.class);
     private static final int HEAD = 8;
+    private static final int WAITING_BYTES = 1 << 12;
+    private static final int SHORT_BYTES = 512;
     private static final int READ_BYTES = 1 << 16;
     private static final int RECORD_BYTES_MAX = 1 << 17;
 
     private final FileChannel channel;
-    private ByteBuffer waiting = buffer(1 << 16);
+    private ByteBuffer waiting = buffer(WAITING_BYTES);
     private volatile long end;
     private long forced;
 
@@ -46,10 +47,25 @@ final class RecordFile implements Closeable {
         this.channel = channel;
     }
 
+    /** Receives the records of a file. */
+    interface Reader {
+        /** Receives the record that begins at the offset {@code place}. */
+        void record(ByteBuffer record, long place) throws IOException;
+    }
+
+    /** Adds the records of a new file. */
+    interface Content {
+        void addTo(RecordFile file) throws IOException;
+    }
+
     /** Opens or creates a file, passes its records to {@code reader}, and cuts off a torn tail. */
-    static RecordFile open(Path file, Consumer<ByteBuffer> reader) throws IOException {
+    static RecordFile open(Path file, Reader reader) throws IOException {
         FileChannel channel =
-                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileChannel.open(
+                        file,
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.READ,
+                        StandardOpenOption.WRITE);
         RecordFile records = new RecordFile(channel);
         try {
             records.end = read(file, reader);
@@ -62,7 +78,7 @@ final class RecordFile implements Closeable {
     }
 
     /** Passes each whole record to {@code reader}; returns the offset after the last one. */
-    static long read(Path file, Consumer<ByteBuffer> reader) throws IOException {
+    static long read(Path file, Reader reader) throws IOException {
         long at = 0;
         long end = 0;
         long size = Files.size(file);
@@ -79,7 +95,7 @@ final class RecordFile implements Closeable {
                 if (at > end) {
                     LOG.warn("{} is damaged: bytes {} to {} are skipped", file, end, at);
                 }
-                reader.accept(ByteBuffer.wrap(record.get()).order(LITTLE_ENDIAN));
+                reader.record(ByteBuffer.wrap(record.get()).order(LITTLE_ENDIAN), at);
                 at += HEAD + record.get().length;
                 end = at;
             }
@@ -99,19 +115,25 @@ final class RecordFile implements Closeable {
         return isWhole ? Optional.of(record) : Optional.empty();
     }
 
+    /** The written record at the offset {@code place}; empty if it is damaged. */
+    Optional<ByteBuffer> readAt(long place) throws IOException {
+        return readAt(channel, place);
+    }
+
+    /** The record at the offset {@code place} of a file; empty if it is damaged. */
+    static Optional<ByteBuffer> readAt(FileChannel file, long place) throws IOException {
+        return next(new BufferedInputStream(
+                        Channels.newInputStream(file.position(place)), SHORT_BYTES))
+                .map(record -> ByteBuffer.wrap(record).order(LITTLE_ENDIAN));
+    }
+
     /** Replaces a file atomically and returns it open. The caller syncs the directory. */
-    static RecordFile replace(Path file, Iterator<byte[]> all) throws IOException {
+    static RecordFile replace(Path file, Content content) throws IOException {
         Path draft = file.resolveSibling(file.getFileName() + ".draft");
         Files.deleteIfExists(draft);
-        RecordFile records = open(draft, record -> {});
+        RecordFile records = open(draft, (record, place) -> {});
         try {
-            while (all.hasNext()) {
-                byte[] record = all.next();
-                records.add(record, record.length);
-                if (records.waiting() > RECORD_BYTES_MAX) {
-                    records.write();
-                }
-            }
+            content.addTo(records);
             records.write();
             records.force();
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
@@ -140,13 +162,16 @@ final class RecordFile implements Closeable {
         return end;
     }
 
-    void add(byte[] record, int length) {
+    /** Buffers a record, and returns its offset in the file. */
+    long add(byte[] record, int length) {
+        long place = end + waiting.position();
         if (waiting.remaining() < HEAD + length) {
             int size = Math.max(2 * waiting.capacity(), waiting.position() + HEAD + length);
             waiting = ByteBuffer.wrap(Arrays.copyOf(waiting.array(), size), waiting.position(), 0);
             waiting.limit(size).order(LITTLE_ENDIAN);
         }
         waiting.putInt(length).putInt(Hashes.crc32c(record, 0, length)).put(record, 0, length);
+        return place;
     }
 
     /** Writes the buffered records. */
@@ -157,7 +182,7 @@ final class RecordFile implements Closeable {
             at += channel.write(out, at);
         }
         end = at;
-        waiting.clear();
+        waiting = waiting.capacity() > WAITING_BYTES ? buffer(WAITING_BYTES) : waiting.clear();
     }
 
     /** Syncs the written records to the disk. Any thread. */

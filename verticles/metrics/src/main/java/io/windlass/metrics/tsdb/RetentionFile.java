@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The file of a store's {@link Retention}: one record of three u32. */
@@ -18,7 +17,7 @@ final class RetentionFile {
         if (Files.exists(file)) {
             RecordFile.read(
                     file,
-                    record ->
+                    (record, place) ->
                             read.set(
                                     new Retention(
                                             record.getInt(), record.getInt(), record.getInt())));
@@ -33,7 +32,7 @@ final class RetentionFile {
                 .putInt(retention.rawDays())
                 .putInt(retention.minuteDays())
                 .putInt(retention.hourDays());
-        RecordFile.replace(file, List.of(record).iterator()).close();
+        RecordFile.replace(file, next -> next.add(record, record.length)).close();
         RecordFile.forceName(file);
     }
 }

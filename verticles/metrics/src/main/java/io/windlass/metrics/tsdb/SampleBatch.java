@@ -8,12 +8,19 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Samples that are added to a store together. Each thread fills its own batch. */
 public final class SampleBatch {
     private static final int SAMPLES_MAX = 1 << 21;
 
+    /** A sample in three arrays, and in the smaller ones that they replace. */
+    private static final int SAMPLE_BYTES = 30;
+
     private final SampleStore store;
+    private final Arrival arrival;
+    private final boolean isOwn;
+    private boolean hasRetired;
     private StoredSeries[] series = new StoredSeries[256];
     private long[] times = new long[256];
     private double[] values = new double[256];
@@ -21,8 +28,10 @@ public final class SampleBatch {
     private Optional<StoredSeries> current = Optional.empty();
     private int refused;
 
-    SampleBatch(SampleStore store) {
+    SampleBatch(SampleStore store, Arrival arrival, boolean isOwn) {
         this.store = store;
+        this.arrival = arrival;
+        this.isOwn = isOwn;
     }
 
     /**
@@ -33,7 +42,17 @@ public final class SampleBatch {
      * @param outside samples that are too old to be kept, or lie in the future
      * @param refused samples of new series, of which there are too many
      */
-    public record Outcome(int stored, int repeated, int outside, int refused) {}
+    public record Outcome(int stored, int repeated, int outside, int refused) {
+        static final Outcome NONE = new Outcome(0, 0, 0, 0);
+
+        Outcome plus(Outcome other) {
+            return new Outcome(
+                    stored + other.stored,
+                    repeated + other.repeated,
+                    outside + other.outside,
+                    refused + other.refused);
+        }
+    }
 
     /**
      * Names the series of the next samples by its labels in the form of remote_write.
@@ -57,7 +76,33 @@ public final class SampleBatch {
 
     /** Names the series of the next samples. */
     public void series(Labels labels) {
-        current = store.make(labels);
+        current = make(labels);
+    }
+
+    private Optional<StoredSeries> make(Labels labels) {
+        Optional<StoredSeries> made = store.make(labels, isOwn);
+        if (made.isPresent() || hasRetired) {
+            return made;
+        }
+        hasRetired = true;
+        store.retireEnded();
+        return store.make(labels, isOwn);
+    }
+
+    /** Finds or makes the series of a part of a native histogram. */
+    private Optional<StoredSeries> part(StoredSeries whole, String name) {
+        Map<String, StoredSeries> known = whole.parts;
+        StoredSeries part = known.get(name);
+        if (part != null && !part.isGone) {
+            return Optional.of(part);
+        }
+        Optional<StoredSeries> made = make(HistogramParts.part(whole.labels, name));
+        if (made.isPresent()) {
+            Map<String, StoredSeries> parts = known.isEmpty() ? new ConcurrentHashMap<>() : known;
+            parts.put(name, made.get());
+            whole.parts = parts;
+        }
+        return made;
     }
 
     public void add(long timeMillis, double value) {
@@ -70,6 +115,7 @@ public final class SampleBatch {
                     "a request may have " + SAMPLES_MAX + " samples: send fewer at a time");
         }
         if (size == times.length) {
+            arrival.take((long) SAMPLE_BYTES * size);
             series = Arrays.copyOf(series, 2 * size);
             times = Arrays.copyOf(times, 2 * size);
             values = Arrays.copyOf(values, 2 * size);
@@ -88,7 +134,7 @@ public final class SampleBatch {
         Optional<StoredSeries> whole = current;
         Map<String, Double> numbers = HistogramParts.of(histogram);
         List<StoredSeries> parts = new ArrayList<>(numbers.size());
-        numbers.keySet().forEach(name -> store.part(whole.get(), name).ifPresent(parts::add));
+        numbers.keySet().forEach(name -> part(whole.get(), name).ifPresent(parts::add));
         if (parts.size() < numbers.size()) {
             refused++;
             return;
@@ -116,6 +162,21 @@ public final class SampleBatch {
     /** The number of samples; after {@link SampleStore#add}, the number stored. */
     public int size() {
         return size;
+    }
+
+    /** Empties a batch that the store has taken; the current series stays. */
+    void reset() {
+        size = 0;
+        refused = 0;
+        hasRetired = false;
+    }
+
+    boolean isOwn() {
+        return isOwn;
+    }
+
+    Arrival arrival() {
+        return arrival;
     }
 
     int refused() {

@@ -1,7 +1,6 @@
 package io.windlass.metrics.tsdb;
 
 import io.windlass.base.wire.Hashes;
-import io.windlass.metrics.promql.SampleBudget;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
@@ -13,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
+import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -98,8 +98,8 @@ final class SampleBlock {
         return series == 0 ? 0 : id(series - 1);
     }
 
-    /** The chunks of a series with the slack that readers need; none if they are damaged. */
-    byte[] chunks(int wanted) {
+    /** The chunks of a series; none if they are damaged. Valid while the block is mapped. */
+    ChunkCursor chunks(int wanted) {
         int low = 0;
         int high = series - 1;
         while (low <= high) {
@@ -114,17 +114,7 @@ final class SampleBlock {
                 high = middle - 1;
             }
         }
-        return new byte[Bits.SLACK];
-    }
-
-    /** Appends the samples of a series within a range of time and charges {@code budget}. */
-    void read(int id, long fromMillis, long toMillis, SampleBudget budget, SampleList into) {
-        byte[] chunks = chunks(id);
-        for (int at = 0; at < chunks.length - Bits.SLACK; ) {
-            Chunk.Head head = Chunk.Head.read(chunks, at);
-            budget.take(Chunk.readWithin(chunks, head, fromMillis, toMillis, into));
-            at = head.end();
-        }
+        return new ChunkCursor(ByteBuffer.allocate(0));
     }
 
     /**
@@ -146,21 +136,22 @@ final class SampleBlock {
         return map.getInt(directory + index * BlockWriter.ENTRY_BYTES);
     }
 
-    private byte[] region(int index) {
+    private ChunkCursor region(int index) {
         int entry = directory + index * BlockWriter.ENTRY_BYTES + Integer.BYTES;
         int start = map.getInt(entry);
         int end = index + 1 < series ? map.getInt(entry + BlockWriter.ENTRY_BYTES) : directory;
         int length = end - start - Integer.BYTES;
         if (start >= HEADER_BYTES && length >= 0 && end <= directory) {
-            byte[] bytes = new byte[length + Bits.SLACK];
-            map.get(start + Integer.BYTES, bytes, 0, length);
-            if (Hashes.crc32c(bytes, 0, length) == map.getInt(start)) {
-                return bytes;
+            ByteBuffer chunks = map.slice(start + Integer.BYTES, length);
+            CRC32C checksum = new CRC32C();
+            checksum.update(chunks);
+            if ((int) checksum.getValue() == map.getInt(start)) {
+                return new ChunkCursor(chunks.rewind());
             }
         }
         if (!isDamaged.getAndSet(true)) {
             LOG.error("{} is damaged: queries leave out the series that fail their checksum", file);
         }
-        return new byte[Bits.SLACK];
+        return new ChunkCursor(ByteBuffer.allocate(0));
     }
 }

@@ -101,18 +101,19 @@ final class SampleList {
         }
     }
 
-    void addAll(SampleList other) {
-        if (other.hasTotals) {
-            giveTotals();
+    /** Adds raw samples. */
+    void addAll(long[] moreTimes, double[] moreValues) {
+        int count = moreTimes.length;
+        if (hasTotals) {
+            for (int i = 0; i < count; i++) {
+                add(moreTimes[i], moreValues[i]);
+            }
+            return;
         }
-        grow(size + other.size);
-        System.arraycopy(other.times, 0, times, size, other.size);
-        System.arraycopy(other.values, 0, values, size, other.size);
-        for (int i = 0; hasTotals && i < other.size; i++) {
-            counts[size + i] = other.count(i);
-            sums[size + i] = other.sum(i);
-        }
-        size += other.size;
+        grow(size + count);
+        System.arraycopy(moreTimes, 0, times, size, count);
+        System.arraycopy(moreValues, 0, values, size, count);
+        size += count;
     }
 
     /** Removes the samples behind {@code start} that lie outside a range of time. */

@@ -10,6 +10,7 @@ final class SampleReading {
     /** The samples around a time that {@link GapFilling} needs. */
     private static final long AROUND_MILLIS = 2 * Resolution.HOUR.millis();
 
+    private final List<SampleBlock> source;
     private final List<SampleBlock> blocks;
     private final long fromMillis;
     private final long toMillis;
@@ -41,6 +42,7 @@ final class SampleReading {
         long margin = isThin ? AROUND_MILLIS : 0;
         this.fromMillis = Math.max(fromMillis, Long.MIN_VALUE + margin);
         this.toMillis = Math.min(toMillis, Long.MAX_VALUE - margin);
+        this.source = all;
         this.budget = budget;
         this.filling = isThin ? Optional.of(new GapFilling(end, budget)) : Optional.empty();
         this.blocks =
@@ -54,14 +56,29 @@ final class SampleReading {
                         .toList();
     }
 
+    /** Whether this reads {@code current}, the very list that it was prepared for. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean isOf(List<SampleBlock> current) {
+        return current == source;
+    }
+
+    /** Cursors over the samples in memory that {@link #read} needs. Called under the lock. */
+    List<ChunkCursor> view(StoredSeries series) {
+        long margin = filling.isPresent() ? AROUND_MILLIS : 0;
+        return series.view(fromMillis - margin, toMillis + margin);
+    }
+
     /** The samples of a series; empty if it has none. */
-    Optional<Series> read(StoredSeries series, HeadView head) {
+    Optional<Series> read(StoredSeries series, List<ChunkCursor> head) {
         long margin = filling.isPresent() ? AROUND_MILLIS : 0;
         samples.clear();
         for (SampleBlock block : blocks) {
-            block.read(series.id, fromMillis - margin, toMillis + margin, budget, samples);
+            block.chunks(series.id)
+                    .readAll(fromMillis - margin, toMillis + margin, budget, samples);
         }
-        head.read(fromMillis - margin, toMillis + margin, budget, samples);
+        for (ChunkCursor chunks : head) {
+            chunks.readAll(fromMillis - margin, toMillis + margin, budget, samples);
+        }
         samples.order();
         SampleList all = samples;
         if (filling.isPresent() && !series.isPart) {

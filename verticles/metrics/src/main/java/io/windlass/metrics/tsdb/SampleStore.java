@@ -8,13 +8,12 @@ import io.windlass.metrics.promql.Series;
 import io.windlass.metrics.tsdb.BlockMerge.Erasure;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -26,107 +25,111 @@ import java.util.function.LongSupplier;
 public final class SampleStore implements SampleSource, Closeable {
     private static final String RETENTION = "retention";
     private static final long FUTURE_MILLIS = 3_600_000;
-    private static final long SEAL_MILLIS = 1_800_000;
-    private static final int HEAD_SAMPLES_MAX = 1 << 24;
-    private static final int WAITING_BYTES = 1 << 20;
-    private static final int WAITING_BYTES_MAX = 1 << 26;
 
     private final Object lock = new Object();
     private final LongSupplier clock;
     private final Path directory;
-    private final SeriesIndex index;
-    private final SeriesFile names;
+    private final SampleRoom room;
+    private final Allowance labels;
+    private final Allowance samples;
+    private final SeriesCatalog catalog;
     private final Blocks blocks;
-    private final WriteAheadLog log;
+    private final StoreHead head;
     private final Compactor keeping;
     private final StoreReader reader;
-    private final Bits scratch = new Bits();
-
-    /** The parts of native histograms by the numbers of their series, as far as they are known. */
-    private final Map<Integer, Map<String, StoredSeries>> parts = new ConcurrentHashMap<>();
-
-    private long headSamples;
-    private long sealedSamples;
-    private long sealedAt;
-    private List<StoredSeries> sealed = List.of();
     private volatile Consumer<SampleBatch> hearer = batch -> {};
-    private long seal;
     private long cleanedOn;
 
-    private SampleStore(Path directory, int seriesMax, LongSupplier clock) throws IOException {
+    /** Opens the store of {@code tenant} whole, also beyond its limits, or makes it. */
+    SampleStore(Path directory, int seriesMax, LongSupplier clock, SampleRoom room, int tenant)
+            throws IOException {
+        Files.createDirectories(directory);
         this.clock = clock;
         this.directory = directory;
-        this.index = new SeriesIndex(seriesMax);
+        this.room = room;
+        this.labels = room.labels(tenant);
+        this.samples = room.heads(tenant);
+        Retention retention = RetentionFile.read(directory.resolve(RETENTION));
         this.blocks = Blocks.open(directory);
-        this.names = SeriesFile.open(directory.resolve("series"), index);
-        index.spare(blocks.lastSeries());
-        this.keeping =
-                new Compactor(
-                        blocks,
-                        index,
-                        RetentionFile.read(directory.resolve(RETENTION)),
-                        Compactor.JOINED_BYTES_MAX);
-        this.reader = new StoreReader(lock, index, blocks);
-        Map<Integer, StoredSeries> byId = index.byId();
-        this.log =
-                WriteAheadLog.open(
-                        directory,
-                        blocks.lastSeal(),
-                        (id, time, value) -> {
-                            StoredSeries series = byId.get(id);
-                            if (series == null) {
-                                index.spare(id);
-                            } else {
-                                addToHead(series, time, value);
-                            }
-                        });
-        this.sealedAt = clock.getAsLong();
+        // A full disk fails every attempt to open, and none may leave anything behind.
+        Attempts.Work undo = blocks::unmapAll;
+        try {
+            SeriesCatalog opened =
+                    new SeriesCatalog(directory, lock, blocks, seriesMax, labels, clock);
+            undo =
+                    () -> {
+                        blocks.unmapAll();
+                        opened.close();
+                    };
+            this.catalog = opened;
+            this.head = new StoreHead(directory, lock, catalog, blocks, room, samples, clock);
+        } catch (IOException | RuntimeException failure) {
+            releaseMemory();
+            undo.run();
+            throw failure;
+        }
+        this.keeping = new Compactor(blocks, catalog::kinds, retention, Compactor.JOINED_BYTES_MAX);
+        this.reader = new StoreReader(lock, catalog, blocks);
+        room.opened(head);
     }
 
     /**
-     * Opens a store or makes it.
+     * Opens or makes a store outside the budgets of a node.
      *
-     * @param seriesMax how many series it may have
+     * @param seriesMax how many active series it may have
      * @param clock milliseconds since 1970
      */
     public static SampleStore open(Path directory, int seriesMax, LongSupplier clock)
             throws IOException {
-        Files.createDirectories(directory);
-        return new SampleStore(directory, seriesMax, clock);
+        return new SampleStore(directory, seriesMax, clock, SampleRoom.unlimited(), 0);
     }
 
-    /** An empty batch for {@link #add}. */
+    /** An empty batch for {@link #add}, for samples whose number is bounded elsewhere. */
     public SampleBatch batch() {
-        return new SampleBatch(this);
+        return batch(Arrival.uncounted());
+    }
+
+    /** An empty batch whose memory counts in {@code arrival}. */
+    public SampleBatch batch(Arrival arrival) {
+        return new SampleBatch(this, arrival, false);
+    }
+
+    /** An empty batch for the node's own metrics, which the limits of the tenant do not refuse. */
+    public SampleBatch ownBatch() {
+        return new SampleBatch(this, Arrival.uncounted(), true);
     }
 
     Optional<StoredSeries> find(SeriesKey key) {
-        return index.find(key);
+        return catalog.index().find(key);
     }
 
-    /** Finds or creates a series; empty if the tenant is at its limit. */
-    Optional<StoredSeries> make(Labels labels) {
-        synchronized (lock) {
-            int before = index.size();
-            Optional<StoredSeries> series = index.make(labels);
-            if (index.size() > before) {
-                series.ifPresent(names::add);
+    /** Finds or creates a series; empty if the tenant is at a limit. */
+    Optional<StoredSeries> make(Labels of, boolean isOwn) {
+        return catalog.make(of, isOwn);
+    }
+
+    /** Takes ended series of any tenant out of memory, if that is what new series lack. */
+    void retireEnded() {
+        if (catalog.isBelowSeriesMax()) {
+            room.retireEnded();
+        }
+    }
+
+    /**
+     * Counts a cache of labels outside the store in the memory for labels.
+     *
+     * @param bytes negative to return them
+     * @param isOwn whether it belongs to the node's own metrics, and always fits
+     * @throws WireException if they do not fit
+     */
+    public void countCache(long bytes, boolean isOwn) {
+        if (bytes > 0 && !isOwn && !labels.fits(bytes)) {
+            room.retireEnded();
+            if (!labels.fits(bytes)) {
+                throw new WireException(cardinality().refusal());
             }
-            return series;
         }
-    }
-
-    /** Finds or makes the series of a part of a native histogram. */
-    Optional<StoredSeries> part(StoredSeries whole, String name) {
-        Map<String, StoredSeries> known =
-                parts.computeIfAbsent(whole.id, first -> new ConcurrentHashMap<>());
-        StoredSeries part = known.get(name);
-        if (part != null && !part.isGone) {
-            return Optional.of(part);
-        }
-        Optional<StoredSeries> made = make(HistogramParts.part(whole.labels, name));
-        made.ifPresent(one -> known.put(name, one));
-        return made;
+        labels.add(bytes);
     }
 
     /** Sets the listener that gets each batch after it is stored. */
@@ -137,38 +140,40 @@ public final class SampleStore implements SampleSource, Closeable {
     /**
      * Adds the samples of a batch; they are in files after the next {@link #write}.
      *
-     * @throws IOException if the disk does not take samples and too many wait for it
+     * @throws NoRoomException if the disk or the memory takes no more; some may have been added
      */
-    public SampleBatch.Outcome add(SampleBatch batch) throws IOException {
-        SampleBatch.Outcome outcome = addCopies(batch);
-        hearer.accept(batch);
-        return outcome;
+    public SampleBatch.Outcome add(SampleBatch batch) {
+        try {
+            return addCopies(batch);
+        } finally {
+            hearer.accept(batch);
+        }
     }
 
     /** Adds samples replicated from another node, without calling the listener. */
-    public SampleBatch.Outcome addCopies(SampleBatch batch) throws IOException {
+    public SampleBatch.Outcome addCopies(SampleBatch batch) {
         long now = clock.getAsLong();
         long newest = now + FUTURE_MILLIS;
         long oldest = now - keeping.retention().millis();
+        boolean isOwn = batch.isOwn();
         int all = batch.size();
         int outside = 0;
         int refused = 0;
         batch.clear();
+        head.makeRoom(isOwn);
         synchronized (lock) {
-            if (log.waiting() > WAITING_BYTES || headSamples > 2L * HEAD_SAMPLES_MAX) {
-                makeRoom();
-            }
             for (int i = 0; i < all; i++) {
                 long time = batch.time(i);
+                double value = batch.value(i);
                 if (time < oldest || time > newest) {
                     outside++;
                     continue;
                 }
-                Optional<StoredSeries> series = present(batch.series(i));
-                if (series.isEmpty()) {
+                Optional<StoredSeries> series = present(batch.series(i), isOwn);
+                if (series.isEmpty() || !catalog.admit(series.get(), time, value, now, isOwn)) {
                     refused++;
-                } else if (add(series.get(), time, batch.value(i))) {
-                    batch.add(series.get(), time, batch.value(i));
+                } else if (head.add(series.get(), time, value, isOwn)) {
+                    batch.add(series.get(), time, value);
                 }
             }
         }
@@ -176,73 +181,37 @@ public final class SampleStore implements SampleSource, Closeable {
         return new SampleBatch.Outcome(batch.size(), repeated, outside, refused + batch.refused());
     }
 
-    /** A series that was deleted since it was looked up is made anew, if there is room. */
-    private Optional<StoredSeries> present(StoredSeries known) {
-        return known.isGone ? make(known.labels) : Optional.of(known);
+    /** A series that has left memory since it was looked up comes back, if there is room. */
+    private Optional<StoredSeries> present(StoredSeries known, boolean isOwn) {
+        return known.isGone
+                ? find(known.key).or(() -> make(known.labels, isOwn))
+                : Optional.of(known);
     }
 
-    private boolean add(StoredSeries series, long time, double value) {
-        boolean isNew = addToHead(series, time, value);
-        if (isNew) {
-            log.add(series.id, time, value);
-        }
-        return isNew;
-    }
-
-    private boolean addToHead(StoredSeries series, long time, double value) {
-        if (series.head == null) {
-            series.head = new SeriesHead();
-        }
-        boolean isNew = series.head.add(time, value, scratch);
-        headSamples += isNew ? 1 : 0;
-        return isNew;
-    }
-
-    private void makeRoom() throws IOException {
-        try {
-            names.write();
-            log.write();
-        } catch (IOException full) {
-            if (log.waiting() > WAITING_BYTES_MAX) {
-                throw full;
-            }
-        }
-        if (headSamples > 2L * HEAD_SAMPLES_MAX) {
-            throw new IOException("samples come faster than they can be written to files");
-        }
+    /** Throws a {@link NoRoomException} if samples would be refused, before they are unpacked. */
+    public void checkRoom() {
+        head.makeRoom(false);
     }
 
     /** Writes the buffered samples to the log and syncs it. */
     public void write() throws IOException {
-        synchronized (lock) {
-            names.write();
-            log.write();
-        }
-        names.force();
-        log.force();
-    }
-
-    /** Whether the head is due to be written to a block. */
-    public boolean isSealDue() {
-        synchronized (lock) {
-            return headSamples >= HEAD_SAMPLES_MAX
-                    || clock.getAsLong() - sealedAt >= SEAL_MILLIS
-                    || !sealed.isEmpty();
-        }
+        head.write();
     }
 
     /** Writes the head to a block if it is time to, joins blocks, and deletes what is too old. */
     public void maintain() throws IOException {
         Attempts attempts = new Attempts();
         synchronized (keeping) {
-            if (isSealDue()) {
+            catalog.sweep();
+            if (head.isSealDue()) {
                 attempts.attempt(this::seal);
             }
-            attempts.attempt(() -> keeping.maintain(clock.getAsLong()));
+            long firstDay = blocks.firstDay();
+            attempts.attempt(() -> keeping.maintain(clock.getAsLong(), room.hasDiskRoom()));
             attempts.attempt(blocks::countSetAside);
             long today = BlockName.dayOf(clock.getAsLong());
-            if (today != cleanedOn) {
-                attempts.attempt(this::forgetUnused);
+            if (today != cleanedOn || blocks.firstDay() > firstDay) {
+                attempts.attempt(head::forgetUnused);
                 cleanedOn = today;
             }
         }
@@ -261,71 +230,58 @@ public final class SampleStore implements SampleSource, Closeable {
 
     /** Writes the samples of the head to blocks. */
     void seal() throws IOException {
-        synchronized (lock) {
-            if (sealed.isEmpty()) {
-                names.write();
-                seal = log.rotate() - 1;
-                sealed = index.all().stream().filter(series -> series.head != null).toList();
-                for (StoredSeries series : sealed) {
-                    series.sealed = series.head;
-                    series.head = null;
-                }
-                sealedSamples = headSamples;
-                headSamples = 0;
-                sealedAt = clock.getAsLong();
-            }
-        }
-        names.force();
-        List<SampleBlock> fresh = new SealWriter(blocks, sealed, seal).write();
-        synchronized (lock) {
-            blocks.replace(List.of(), fresh);
-            sealed.forEach(series -> series.sealed = null);
-            sealed = List.of();
-            sealedSamples = 0;
-            log.deleteBefore(seal + 1);
-        }
+        head.seal();
     }
 
-    /** Deletes the samples of the series that pass all matchers, from files too. */
+    /**
+     * Deletes the samples of the series that pass all matchers, and frees their disk and memory.
+     */
     public void delete(List<Matcher> matchers, long fromMillis, long toMillis) throws IOException {
         BitSet series = new BitSet();
-        index.select(matchers).forEach(one -> series.set(one.id));
+        try (SelectedSeries selected =
+                catalog.select(matchers, fromMillis, 0, new SampleBudget(Long.MAX_VALUE))) {
+            selected.forEach(one -> series.set(one.id));
+        }
+        Erasure erasure = new Erasure(series, fromMillis, toMillis);
         synchronized (keeping) {
-            if (!sealed.isEmpty()) {
-                // The disk did not take these; those of the head come behind them.
+            try {
+                seal();
+            } catch (IOException full) {
+                // A block that loses all its samples goes without a write, and makes room.
+                new Attempts().attempt(() -> keeping.erase(erasure));
                 seal();
             }
-            seal();
-            keeping.erase(new Erasure(series, fromMillis, toMillis));
-            forgetUnused();
-        }
-    }
-
-    private void forgetUnused() throws IOException {
-        List<StoredSeries> unused = keeping.unused();
-        synchronized (lock) {
-            unused = unused.stream().filter(series -> !series.isHeld()).toList();
-            if (!unused.isEmpty()) {
-
-                index.remove(unused);
-                names.replace(index.all());
-                parts.clear();
-            }
+            keeping.erase(erasure);
+            head.forgetUnused();
         }
     }
 
     @Override
-    public List<Series> select(
-            List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget) {
-        return reader.select(matchers, fromMillis, toMillis, budget);
+    public void read(
+            List<Matcher> matchers,
+            long fromMillis,
+            long toMillis,
+            SampleBudget budget,
+            Consumer<Series> each) {
+        try {
+            reader.read(matchers, fromMillis, toMillis, budget, each);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     /**
-     * The labels of the series that pass the matchers, without those that have no sample on any day
-     * of a range of time.
+     * Passes on the labels of the series that pass the matchers, without those that have no sample
+     * on any day of a range of time. Those of a native histogram come once for each of its parts.
      */
-    public List<Labels> labels(List<Matcher> matchers, long fromMillis, long toMillis) {
-        return reader.labels(matchers, fromMillis, toMillis);
+    public void labels(
+            List<Matcher> matchers,
+            long fromMillis,
+            long toMillis,
+            SampleBudget budget,
+            Consumer<Labels> each)
+            throws IOException {
+        reader.labels(matchers, fromMillis, toMillis, budget, each);
     }
 
     /**
@@ -333,8 +289,9 @@ public final class SampleStore implements SampleSource, Closeable {
      *
      * @param after the number of the series behind which it goes on; 0 for the first ones
      */
-    public StoreCopy copy(int after, long fromMillis) {
-        return reader.copy(after, fromMillis);
+    public StoreCopy copy(int after, long fromMillis) throws IOException {
+        return reader.copy(
+                after, fromMillis, clock.getAsLong() + FUTURE_MILLIS, room.arriving().limit());
     }
 
     /** The time of the newest sample, or up to a day before it; 0 if there is none. */
@@ -344,14 +301,12 @@ public final class SampleStore implements SampleSource, Closeable {
 
     /** Counts of its series. */
     public Cardinality cardinality() {
-        return new Cardinality(index);
+        return catalog.cardinality();
     }
 
     /** The approximate size of the files. */
     public long bytes() {
-        synchronized (lock) {
-            return blocks.length() + log.length();
-        }
+        return blocks.length() + head.logBytes();
     }
 
     /** The number of blocks that are known to be damaged. */
@@ -361,18 +316,24 @@ public final class SampleStore implements SampleSource, Closeable {
 
     /** The samples in memory. */
     public long samplesInMemory() {
-        synchronized (lock) {
-            return headSamples + sealedSamples;
-        }
+        return head.samples();
     }
 
     /** Flushes and closes the files. */
     @Override
     public void close() throws IOException {
+        room.closed(head);
         synchronized (lock) {
-            try (log) {
-                names.close();
+            try (head) {
+                catalog.close();
+            } finally {
+                releaseMemory();
             }
         }
+    }
+
+    private void releaseMemory() {
+        labels.releaseAll();
+        samples.releaseAll();
     }
 }

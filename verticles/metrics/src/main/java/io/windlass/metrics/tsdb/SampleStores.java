@@ -24,21 +24,32 @@ public final class SampleStores implements Closeable {
     private final Path directory;
     private final int seriesMax;
     private final LongSupplier clock;
+    private final SampleRoom room;
     private final Map<Integer, SampleStore> open = new TreeMap<>();
     private final List<Hearer> hearers = new CopyOnWriteArrayList<>();
     private boolean isClosed;
     private boolean hasOpenedAll;
 
     /**
-     * Creates the registry without opening a store.
+     * Creates a registry outside the budgets of a node.
      *
      * @param seriesMax how many series each may have
      * @param clock milliseconds since 1970
      */
     public SampleStores(Path directory, int seriesMax, LongSupplier clock) {
+        this(directory, seriesMax, clock, SampleRoom.unlimited());
+    }
+
+    /** Creates the registry without opening a store. */
+    public SampleStores(Path directory, int seriesMax, LongSupplier clock, SampleRoom room) {
+        this.room = room;
         this.directory = directory;
         this.seriesMax = seriesMax;
         this.clock = clock;
+    }
+
+    public SampleRoom room() {
+        return room;
     }
 
     /** The store of a tenant, which is made if there is none. */
@@ -48,7 +59,7 @@ public final class SampleStores implements Closeable {
         }
         SampleStore store = open.get(tenant);
         if (store == null) {
-            store = SampleStore.open(place(tenant), seriesMax, clock);
+            store = new SampleStore(place(tenant), seriesMax, clock, room, tenant);
             store.whenAdded(batch -> hearers.forEach(one -> one.added(tenant, batch)));
             open.put(tenant, store);
         }
@@ -90,6 +101,7 @@ public final class SampleStores implements Closeable {
     public void maintain() throws IOException {
         Attempts attempts = new Attempts();
         attempts.attempt(this::openAll);
+        room.relieve();
         attempts.attempt(() -> forEach(SampleStore::maintain));
         attempts.finish();
     }

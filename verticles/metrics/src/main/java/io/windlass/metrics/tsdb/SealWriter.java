@@ -1,9 +1,9 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.SampleBudget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Writes the sealed samples of series to blocks, one for each day. */
@@ -11,6 +11,7 @@ final class SealWriter {
     private final Blocks blocks;
     private final List<StoredSeries> sealed;
     private final long seal;
+    private final SampleList samples = new SampleList(0);
 
     /**
      * A writer of samples that nobody changes any more.
@@ -23,44 +24,67 @@ final class SealWriter {
         this.seal = seal;
     }
 
+    /** Writes all blocks or none: those of a failed attempt would hold room that the next needs. */
     List<SampleBlock> write() throws IOException {
-        TreeSet<Long> days = new TreeSet<>();
-        SampleList samples = new SampleList(0);
+        List<SampleBlock> written = new ArrayList<>();
+        try {
+            for (long day : days()) {
+                written.add(write(day));
+            }
+            return written;
+        } catch (IOException failure) {
+            blocks.replace(written, List.of());
+            throw failure;
+        }
+    }
+
+    private Set<Long> days() {
+        Set<Long> days = new TreeSet<>();
+        long day = Long.MIN_VALUE;
         for (StoredSeries series : sealed) {
-            read(series, Long.MIN_VALUE, Long.MAX_VALUE, samples);
-            long day = Long.MIN_VALUE;
-            for (int i = 0; i < samples.size(); i++) {
-                if (BlockName.dayOf(samples.time(i)) != day) {
-                    day = BlockName.dayOf(samples.time(i));
-                    days.add(day);
+            for (ChunkCursor chunks : cursors(series)) {
+                while (chunks.read(Long.MIN_VALUE, Long.MAX_VALUE, samples)) {
+                    for (int i = 0; i < samples.size(); i++) {
+                        if (BlockName.dayOf(samples.time(i)) != day) {
+                            day = BlockName.dayOf(samples.time(i));
+                            days.add(day);
+                        }
+                    }
+                    samples.clear();
                 }
             }
         }
-        List<SampleBlock> written = new ArrayList<>();
-        for (long day : days) {
-            written.add(write(day, samples));
-        }
-        return written;
+        return days;
     }
 
-    private SampleBlock write(long day, SampleList samples) throws IOException {
+    private SampleBlock write(long day) throws IOException {
         BlockName name = new BlockName(day, seal, seal, Resolution.RAW);
         long from = day * BlockName.DAY_MILLIS;
         try (BlockWriter writer = blocks.write(name)) {
             for (StoredSeries series : sealed) {
-                read(series, from, from + BlockName.DAY_MILLIS - 1, samples);
-                if (samples.size() > 0) {
-                    writer.add(series.id, samples);
+                for (ChunkCursor chunks : cursors(series)) {
+                    while (chunks.read(from, from + BlockName.DAY_MILLIS - 1, samples)) {
+                        if (samples.size() >= BlockWriter.ORDERED_MAX) {
+                            flush(series, writer);
+                        }
+                    }
                 }
+                flush(series, writer);
             }
             writer.finish();
         }
         return blocks.open(name);
     }
 
-    private static void read(StoredSeries series, long from, long to, SampleList into) {
-        into.clear();
-        HeadView.ofSealed(series).read(from, to, new SampleBudget(Long.MAX_VALUE), into);
-        into.order();
+    private void flush(StoredSeries series, BlockWriter writer) throws IOException {
+        samples.order();
+        writer.add(series.id, samples);
+        samples.clear();
+    }
+
+    private static List<ChunkCursor> cursors(StoredSeries series) {
+        List<ChunkCursor> cursors = new ArrayList<>();
+        series.sealed.view(cursors);
+        return cursors;
     }
 }

@@ -1,6 +1,6 @@
 package io.windlass.metrics.tsdb;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -8,15 +8,24 @@ import java.util.List;
  * their own chunks and tail. Guarded by the lock of the store.
  */
 final class SeriesHead {
-    /** Samples in a tail. Longer chunks pack better, but a tail takes eight times the memory. */
-    private static final int OPEN = 32;
+    /** Samples in a tail. Longer chunks pack better, but a tail takes six times the memory. */
+    private static final int TAIL_SAMPLES = 16;
 
-    private static final int FIRST = 4;
+    /** This object and the headers of its arrays. */
+    private static final int OBJECT_BYTES = 88;
 
-    private final List<byte[]> chunks = new ArrayList<>(FIRST);
-    private final SampleList open = new SampleList(FIRST);
-    private final List<byte[]> lateChunks = new ArrayList<>(0);
-    private final SampleList late = new SampleList(0);
+    private static final byte[] NO_CHUNKS = {};
+
+    /** Only ever appended to, so a cursor may read its first bytes outside the lock. */
+    private byte[] chunks = NO_CHUNKS;
+
+    private int length;
+
+    /** Pairs of a time and the bits of a value. */
+    private long[] tail = new long[2];
+
+    private int tailLength;
+    private SeriesHead late;
     private long first = Long.MAX_VALUE;
     private long last = Long.MIN_VALUE;
 
@@ -27,24 +36,46 @@ final class SeriesHead {
         }
         first = Math.min(first, time);
         if (time < last) {
-            add(time, value, late, lateChunks, scratch);
-            return true;
+            late = late == null ? new SeriesHead() : late;
+            late.append(time, value, scratch);
+        } else {
+            append(time, value, scratch);
+            last = time;
         }
-        add(time, value, open, chunks, scratch);
-        last = time;
         return true;
     }
 
-    private static void add(
-            long time, double value, SampleList end, List<byte[]> chunks, Bits scratch) {
-        if (end.size() == OPEN) {
-            end.order();
-            scratch.clear();
-            Chunk.write(end, 0, end.size(), scratch);
-            chunks.add(scratch.toBytes());
-            end.clear();
+    private void append(long time, double value, Bits scratch) {
+        if (tailLength == 2 * TAIL_SAMPLES) {
+            pack(scratch);
+        } else if (tailLength == tail.length) {
+            tail = Arrays.copyOf(tail, 2 * tailLength);
         }
-        end.add(time, value);
+        tail[tailLength++] = time;
+        tail[tailLength++] = Double.doubleToRawLongBits(value);
+    }
+
+    private void pack(Bits scratch) {
+        SampleList samples = new SampleList(TAIL_SAMPLES);
+        new ChunkCursor(NO_CHUNKS, 0, tail).read(Long.MIN_VALUE, Long.MAX_VALUE, samples);
+        samples.order();
+        scratch.clear();
+        Chunk.write(samples, 0, samples.size(), scratch);
+        int needed = length + scratch.length() + Bits.SLACK;
+        if (needed > chunks.length) {
+            chunks = Arrays.copyOf(chunks, needed + length / 4);
+        }
+        System.arraycopy(scratch.array(), 0, chunks, length, scratch.length());
+        length += scratch.length();
+        tailLength = 0;
+    }
+
+    /** Its memory. */
+    long bytes() {
+        return OBJECT_BYTES
+                + chunks.length
+                + (long) Long.BYTES * tail.length
+                + (late == null ? 0 : late.bytes());
     }
 
     /** The time of its newest sample. */
@@ -56,11 +87,13 @@ final class SeriesHead {
         return first <= toMillis && last >= fromMillis;
     }
 
-    /** Adds the samples to {@code view}, which stays valid outside the lock. */
-    void view(HeadView view) {
-        chunks.forEach(view::add);
-        view.add(open);
-        lateChunks.forEach(view::add);
-        view.add(late);
+    /**
+     * Adds cursors that stay valid outside the lock; of equal times, the first to come is first.
+     */
+    void view(List<ChunkCursor> into) {
+        into.add(new ChunkCursor(chunks, length, Arrays.copyOf(tail, tailLength)));
+        if (late != null) {
+            late.view(into);
+        }
     }
 }

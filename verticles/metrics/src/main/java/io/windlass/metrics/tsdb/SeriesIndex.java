@@ -17,12 +17,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The series of a store, found by their labels. Any thread: a series that is known is found without
- * a lock.
+ * The series that a store has in memory, found by their labels. Any thread: a series that is known
+ * is found without a lock.
  */
 final class SeriesIndex {
-    /** The memory that the labels of a series may take on average. */
-    private static final long SERIES_BYTES = 1 << 10;
+    /** The memory of a series beside its labels: its objects, and its entry in the map. */
+    private static final int SERIES_BYTES = 200;
+
+    /** The memory of a distinct label name, or of a histogram part's entry in its whole. */
+    private static final int MAP_BYTES = 168;
 
     /** The memory of a label beside its text: three references. */
     private static final int LABEL_BYTES = 16;
@@ -30,7 +33,8 @@ final class SeriesIndex {
     /** The memory of a distinct label value beside its text: strings, a map entry and a list. */
     private static final int VALUE_BYTES = 192;
 
-    private static final long BYTES_MIN = 1 << 20;
+    private static final Comparator<StoredSeries> BY_ID =
+            Comparator.comparingInt(series -> series.id);
 
     private final Map<SeriesKey, StoredSeries> byKey = new ConcurrentHashMap<>();
 
@@ -38,16 +42,11 @@ final class SeriesIndex {
     private final Map<String, Map<String, List<StoredSeries>>> byLabel = new TreeMap<>();
 
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
-    private final int seriesMax;
-    private final long bytesMax;
-    private long bytes;
-    private int nextId = 1;
+    private final Allowance memory;
 
-    /** An empty index with a limit. */
-    SeriesIndex(int seriesMax) {
-        this.seriesMax = seriesMax;
-        long heapShare = Runtime.getRuntime().maxMemory() / 4;
-        this.bytesMax = Math.max(BYTES_MIN, Math.min(heapShare, seriesMax * SERIES_BYTES));
+    /** An empty index whose bytes count in {@code memory}. */
+    SeriesIndex(Allowance memory) {
+        this.memory = memory;
     }
 
     /** The number of series that have a value. */
@@ -57,58 +56,32 @@ final class SeriesIndex {
         return byKey.size();
     }
 
-    int seriesMax() {
-        return seriesMax;
-    }
-
     Optional<StoredSeries> find(SeriesKey key) {
         return Optional.ofNullable(byKey.get(key));
     }
 
-    /**
-     * Finds or creates a series; empty if the tenant is at its limit.
-     *
-     * @throws WireException if its labels are too long
-     */
-    Optional<StoredSeries> make(Labels labels) {
-        SeriesKey key = SeriesKey.of(labels);
-        key.checkLength();
+    /** Adds a series that the index lacks, also beyond the limit of its memory. */
+    StoredSeries add(int id, SeriesKey key, Labels labels) {
         lock.writeLock().lock();
         try {
-            StoredSeries known = byKey.get(key);
-            if (known == null && byKey.size() < seriesMax && bytes < bytesMax) {
-                known = add(nextId, key, labels);
+            Labels shared = shared(labels);
+            StoredSeries series = new StoredSeries(id, key, shared);
+            long bytes = bytesOf(key, labels);
+            for (int i = 0; i < shared.size(); i++) {
+                Map<String, List<StoredSeries>> values =
+                        byLabel.computeIfAbsent(shared.name(i), name -> new HashMap<>());
+                bytes += values.isEmpty() ? MAP_BYTES : 0;
+                List<StoredSeries> postings =
+                        values.computeIfAbsent(shared.value(i), value -> new ArrayList<>(1));
+                bytes += postings.isEmpty() ? bytesOf(shared.name(i), shared.value(i)) : 0;
+                postings.add(series);
             }
-            return Optional.ofNullable(known);
+            memory.add(bytes);
+            byKey.put(key, series);
+            return series;
         } finally {
             lock.writeLock().unlock();
         }
-    }
-
-    /** Restores a series from the series file. */
-    StoredSeries restore(int id, Labels labels) {
-        return add(id, SeriesKey.of(labels), labels);
-    }
-
-    /** Reserves all ids up to {@code id}, which stored samples may still use. */
-    void spare(int id) {
-        nextId = Math.max(nextId, id + 1);
-    }
-
-    private StoredSeries add(int id, SeriesKey key, Labels labels) {
-        spare(id);
-        Labels shared = shared(labels);
-        StoredSeries series = new StoredSeries(id, key, shared);
-        for (int i = 0; i < shared.size(); i++) {
-            List<StoredSeries> postings =
-                    byLabel.computeIfAbsent(shared.name(i), name -> new HashMap<>())
-                            .computeIfAbsent(shared.value(i), value -> new ArrayList<>(1));
-            bytes += postings.isEmpty() ? bytesOf(shared.name(i), shared.value(i)) : 0;
-            postings.add(series);
-        }
-        bytes += bytesOf(series);
-        byKey.put(key, series);
-        return series;
     }
 
     /** Interns the names and values of {@code labels}, which repeat across series. */
@@ -132,8 +105,12 @@ final class SeriesIndex {
         return Labels.of(pairs);
     }
 
-    private static long bytesOf(StoredSeries series) {
-        return series.key.length() + (long) LABEL_BYTES * series.labels.size();
+    /** The memory of a series whose label values the index has already. */
+    static long bytesOf(SeriesKey key, Labels labels) {
+        return SERIES_BYTES
+                + key.length()
+                + (long) LABEL_BYTES * labels.size()
+                + (HistogramParts.isPart(labels) ? MAP_BYTES : 0);
     }
 
     private static long bytesOf(String name, String value) {
@@ -142,45 +119,53 @@ final class SeriesIndex {
 
     /** Removes series in one pass over the index, and marks them as gone. */
     void remove(Collection<StoredSeries> gone) {
+        if (gone.isEmpty()) {
+            return;
+        }
         lock.writeLock().lock();
         try {
             for (StoredSeries series : gone) {
                 series.isGone = true;
                 byKey.remove(series.key, series);
-                bytes -= bytesOf(series);
+                memory.add(-bytesOf(series.key, series.labels));
             }
             byLabel.forEach(this::removeGone);
+            int names = byLabel.size();
             byLabel.values().removeIf(Map::isEmpty);
+            memory.add((long) MAP_BYTES * (byLabel.size() - names));
+            // A hash table never shrinks.
+            byLabel.replaceAll((name, values) -> new HashMap<>(values));
         } finally {
             lock.writeLock().unlock();
         }
     }
 
     private void removeGone(String name, Map<String, List<StoredSeries>> values) {
-        values.forEach(
+        values.replaceAll(
                 (value, postings) -> {
-                    postings.removeIf(series -> series.isGone);
-                    bytes -= postings.isEmpty() ? bytesOf(name, value) : 0;
+                    if (!postings.removeIf(series -> series.isGone)) {
+                        return postings;
+                    }
+                    memory.add(postings.isEmpty() ? -bytesOf(name, value) : 0);
+                    return new ArrayList<>(postings);
                 });
         values.values().removeIf(List::isEmpty);
     }
 
-    /** All series by their numbers. */
-    Map<Integer, StoredSeries> byId() {
-        Map<Integer, StoredSeries> byId = new HashMap<>();
-        byKey.values().forEach(series -> byId.put(series.id, series));
-        return byId;
+    /** All series, in no order. */
+    Collection<StoredSeries> unordered() {
+        return byKey.values();
     }
 
     List<StoredSeries> all() {
         List<StoredSeries> all = new ArrayList<>(byKey.values());
-        all.sort(Comparator.comparingInt(series -> series.id));
+        all.sort(BY_ID);
         return all;
     }
 
     /**
-     * The series that pass all matchers. Regular expressions are tried outside of the lock, so that
-     * a slow one holds up nobody who makes a series.
+     * The series that pass all matchers, by their ids. Regular expressions are tried outside of the
+     * lock, so that a slow one holds up nobody who makes a series.
      */
     List<StoredSeries> select(List<Matcher> matchers) {
         Optional<Matcher> narrowest =
@@ -199,6 +184,7 @@ final class SeriesIndex {
                 found.add(series);
             }
         }
+        found.sort(BY_ID);
         return found;
     }
 
@@ -252,6 +238,11 @@ final class SeriesIndex {
     /** The names of all labels, in order. */
     List<String> names() {
         return reading(() -> List.copyOf(byLabel.keySet()));
+    }
+
+    /** The number of values of a label. */
+    int valueCount(String name) {
+        return reading(() -> byLabel.getOrDefault(name, Map.of()).size());
     }
 
     /** The values of a label, those of most series first. */

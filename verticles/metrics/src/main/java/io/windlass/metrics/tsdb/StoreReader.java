@@ -2,80 +2,139 @@ package io.windlass.metrics.tsdb;
 
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matcher;
+import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.Series;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Reads the samples of a store. Any thread; holds its lock only to look at the head. */
 final class StoreReader {
     /** The most samples of one series in a copy, which must fit one message. */
     private static final int COPIED_MAX = 500_000;
 
-    /** The number of series whose heads are copied under the lock at a time. */
-    private static final int SLICE = 1_024;
+    /** The memory of a sample while it is read, encoded and compressed for a copy. */
+    private static final int COPIED_BYTES = 100;
+
+    /** The memory of a histogram's part beside its labels, while its whole waits to be read. */
+    private static final int PART_BYTES = 256;
 
     private final Object lock;
-    private final SeriesIndex index;
+    private final SeriesCatalog catalog;
     private final Blocks blocks;
 
-    StoreReader(Object lock, SeriesIndex index, Blocks blocks) {
+    StoreReader(Object lock, SeriesCatalog catalog, Blocks blocks) {
         this.lock = lock;
-        this.index = index;
+        this.catalog = catalog;
         this.blocks = blocks;
     }
 
-    List<Series> select(
-            List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget) {
-        return HistogramParts.joined(
-                read(index.select(matchers), fromMillis, toMillis, budget, true));
+    /** Reads one series after the other, and holds no lock in between. */
+    private final class Scan {
+        private final Function<List<SampleBlock>, SampleReading> readings;
+        private SampleReading reading;
+
+        Scan(long fromMillis, long toMillis, SampleBudget budget, boolean isFilled) {
+            this.readings = all -> new SampleReading(all, fromMillis, toMillis, budget, isFilled);
+            this.reading = readings.apply(blocks.all());
+        }
+
+        Optional<Series> read(StoredSeries series) {
+            return blocks.reading(
+                    () -> {
+                        List<ChunkCursor> head;
+                        synchronized (lock) {
+                            reading =
+                                    reading.isOf(blocks.all())
+                                            ? reading
+                                            : readings.apply(blocks.all());
+                            head = reading.view(series);
+                        }
+                        return reading.read(series, head);
+                    });
+        }
+
+        /** Reads the parts of a native histogram as one series. */
+        List<Series> join(List<StoredSeries> parts) {
+            return HistogramParts.joined(
+                    parts.stream().flatMap(part -> read(part).stream()).toList());
+        }
     }
 
-    private List<Series> read(
-            List<StoredSeries> wanted,
+    void read(
+            List<Matcher> matchers,
             long fromMillis,
             long toMillis,
             SampleBudget budget,
-            boolean isFilled) {
-        List<Series> found = new ArrayList<>();
-        for (int start = 0; start < wanted.size(); start += SLICE) {
-            List<StoredSeries> slice =
-                    wanted.subList(start, Math.min(wanted.size(), start + SLICE));
-            found.addAll(
-                    blocks.reading(() -> readSlice(slice, fromMillis, toMillis, budget, isFilled)));
+            Consumer<Series> reader)
+            throws IOException {
+        Scan scan = new Scan(fromMillis, toMillis, budget, true);
+        try (SelectedSeries selected = catalog.select(matchers, fromMillis, 0, budget)) {
+            Map<Labels, List<StoredSeries>> histograms = histograms(selected);
+            selected.forEach(
+                    series -> {
+                        List<StoredSeries> parts = histograms.get(series.labels);
+                        if (parts != null) {
+                            parts.add(series);
+                        } else if (!series.isPart) {
+                            scan.read(series).ifPresent(reader);
+                        }
+                    });
+            histograms.values().forEach(parts -> scan.join(parts).forEach(reader));
         }
-        return found;
     }
 
-    private List<Series> readSlice(
-            List<StoredSeries> wanted,
+    /** The parts of native histograms by the labels of their wholes. */
+    private static Map<Labels, List<StoredSeries>> histograms(SelectedSeries selected)
+            throws IOException {
+        Map<Labels, List<StoredSeries>> histograms = new LinkedHashMap<>();
+        if (selected.mayHaveParts()) {
+            selected.forEach(
+                    series -> {
+                        if (series.isPart) {
+                            selected.take(PART_BYTES + series.key.length());
+                            histograms
+                                    .computeIfAbsent(
+                                            HistogramParts.whole(series.labels),
+                                            whole -> new ArrayList<>())
+                                    .add(series);
+                        }
+                    });
+        }
+        return histograms;
+    }
+
+    void labels(
+            List<Matcher> matchers,
             long fromMillis,
             long toMillis,
             SampleBudget budget,
-            boolean isFilled) {
-        List<HeadView> heads = new ArrayList<>(wanted.size());
-        List<SampleBlock> files;
-        synchronized (lock) {
-            files = blocks.all();
-            for (StoredSeries series : wanted) {
-                heads.add(HeadView.of(series));
-            }
+            Consumer<Labels> reader)
+            throws IOException {
+        try (SelectedSeries selected = catalog.select(matchers, fromMillis, 0, budget)) {
+            BitSet present =
+                    blocks.reading(() -> present(selected.inMemory(), fromMillis, toMillis));
+            selected.forEach(
+                    series -> {
+                        if (present.get(series.id)) {
+                            reader.accept(
+                                    series.isPart
+                                            ? HistogramParts.whole(series.labels)
+                                            : series.labels);
+                        }
+                    });
         }
-        SampleReading reading = new SampleReading(files, fromMillis, toMillis, budget, isFilled);
-        List<Series> answer = new ArrayList<>();
-        for (int i = 0; i < wanted.size(); i++) {
-            reading.read(wanted.get(i), heads.get(i)).ifPresent(answer::add);
-        }
-        return answer;
     }
 
-    List<Labels> labels(List<Matcher> matchers, long fromMillis, long toMillis) {
-        List<StoredSeries> found = index.select(matchers);
-        return blocks.reading(() -> labelsWithin(found, fromMillis, toMillis));
-    }
-
-    private List<Labels> labelsWithin(List<StoredSeries> found, long fromMillis, long toMillis) {
+    /** The ids in the blocks of a range of time, and those of {@code found} with a head in it. */
+    private BitSet present(List<StoredSeries> found, long fromMillis, long toMillis) {
         BitSet present = new BitSet();
         List<SampleBlock> files;
         synchronized (lock) {
@@ -91,47 +150,65 @@ final class StoreReader {
                 block.series(present::set);
             }
         }
-        return found.stream()
-                .filter(series -> present.get(series.id))
-                .map(series -> series.isPart ? HistogramParts.whole(series.labels) : series.labels)
-                .distinct()
-                .toList();
+        return present;
     }
 
-    StoreCopy copy(int after, long fromMillis) {
+    /**
+     * A page of series. One with more samples than a copy holds loses its oldest.
+     *
+     * @param newestMillis a time that no sample exceeds
+     * @param bytesMax the memory for the samples of one series
+     */
+    StoreCopy copy(int after, long fromMillis, long newestMillis, long bytesMax)
+            throws IOException {
         WriteRequestBuilder writer = new WriteRequestBuilder();
-        int last = after;
-        for (StoredSeries series : index.all()) {
-            if (series.id <= after) {
-                continue;
-            }
-            if (writer.length() > WriteRequest.MESSAGE_BYTES) {
-                return new StoreCopy(writer.finish(), last, false);
-            }
-            copy(series, fromMillis, writer);
-            last = series.id;
+        long samplesMax = Math.min(COPIED_MAX, bytesMax / COPIED_BYTES);
+        int[] last = {after};
+        try (SelectedSeries selected =
+                catalog.select(List.of(), fromMillis, after, new SampleBudget(Long.MAX_VALUE))) {
+            boolean isLast =
+                    selected.forEachWhile(
+                            series -> {
+                                if (writer.length() > WriteRequest.MESSAGE_BYTES) {
+                                    return false;
+                                }
+                                newest(series, fromMillis, newestMillis, samplesMax)
+                                        .ifPresent(samples -> copy(series, samples, writer));
+                                last[0] = series.id;
+                                return true;
+                            });
+            return new StoreCopy(writer.finish(), last[0], isLast);
         }
-        return new StoreCopy(writer.finish(), last, true);
     }
 
-    private void copy(StoredSeries series, long fromMillis, WriteRequestBuilder writer) {
-        SampleBudget budget = new SampleBudget(Long.MAX_VALUE);
-        for (Series one : read(List.of(series), fromMillis, Long.MAX_VALUE, budget, false)) {
-            writer.series(series);
-            for (int i = Math.max(0, one.size() - COPIED_MAX); i < one.size(); i++) {
-                writer.sample(one.time(i), one.value(i));
-            }
+    /** The samples from a time on; halves the range of time until they fit. */
+    private Optional<Series> newest(
+            StoredSeries series, long fromMillis, long newestMillis, long samplesMax) {
+        try {
+            return new Scan(fromMillis, Long.MAX_VALUE, new SampleBudget(samplesMax), false)
+                    .read(series);
+        } catch (QueryException tooMany) {
+            long later = fromMillis / 2 + newestMillis / 2;
+            return later > fromMillis
+                    ? newest(series, later, newestMillis, samplesMax)
+                    : Optional.empty();
+        }
+    }
+
+    private static void copy(StoredSeries series, Series samples, WriteRequestBuilder writer) {
+        writer.series(series);
+        for (int i = 0; i < samples.size(); i++) {
+            writer.sample(samples.time(i), samples.value(i));
         }
     }
 
     long newest() {
         long newest = 0;
-        List<StoredSeries> all = index.all();
         synchronized (lock) {
             for (SampleBlock block : blocks.all()) {
                 newest = Math.max(newest, block.name().day() * BlockName.DAY_MILLIS);
             }
-            for (StoredSeries series : all) {
+            for (StoredSeries series : catalog.index().unordered()) {
                 if (series.head != null) {
                     newest = Math.max(newest, series.head.last());
                 }

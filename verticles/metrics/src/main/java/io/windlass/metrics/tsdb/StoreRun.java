@@ -49,9 +49,9 @@ public final class StoreRun {
     private void write() {
         writer.executeBlocking(
                         () -> {
+                            stores.write();
                             // Opens the node's own store, so that a failure is logged.
                             stores.of(OWN_TENANT);
-                            stores.write();
                             hasFailed = false;
                             return null;
                         })

@@ -1,6 +1,9 @@
 package io.windlass.metrics.tsdb;
 
 import io.windlass.metrics.promql.Labels;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 
 /** A series of the store. What changes is guarded by the lock of the store. */
 final class StoredSeries {
@@ -20,6 +23,21 @@ final class StoredSeries {
     /** Whether the series was removed from the index and must be looked up again. */
     boolean isGone;
 
+    /** Whether its newest sample is old or a stale marker, so that it counts against no limit. */
+    boolean isEnded;
+
+    /** The offset of its record in the {@link SeriesFile}. */
+    long place;
+
+    /** The time of its newest sample since it came into memory. */
+    long last = Long.MIN_VALUE;
+
+    /** An hour since 1970 behind which it had no sample when it came into memory. */
+    int hour;
+
+    /** The series of its native histograms' parts by their names, as far as they are known. */
+    volatile Map<String, StoredSeries> parts = Map.of();
+
     StoredSeries(int id, SeriesKey key, Labels labels) {
         this.id = id;
         this.key = key;
@@ -36,5 +54,17 @@ final class StoredSeries {
     boolean isHeld(long fromMillis, long toMillis) {
         return (head != null && head.touches(fromMillis, toMillis))
                 || (sealed != null && sealed.touches(fromMillis, toMillis));
+    }
+
+    /** Cursors over its samples in memory, which stay valid outside the lock. */
+    List<ChunkCursor> view(long fromMillis, long toMillis) {
+        List<ChunkCursor> cursors = new ArrayList<>(2);
+        if (sealed != null && sealed.touches(fromMillis, toMillis)) {
+            sealed.view(cursors);
+        }
+        if (head != null && head.touches(fromMillis, toMillis)) {
+            head.view(cursors);
+        }
+        return cursors;
     }
 }

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,11 +53,23 @@ final class WriteAheadLog implements Closeable {
         WriteAheadLog log = new WriteAheadLog(directory);
         log.number = last;
         for (long old : log.numbers()) {
-            RecordFile.read(log.file(old), record -> read(record, reader));
+            RecordFile.read(log.file(old), (record, place) -> read(record, reader));
             log.number = Math.max(old, log.number);
         }
         log.begin();
         return log;
+    }
+
+    /** The ids of the series that have samples in the files of a directory. */
+    static BitSet series(Path directory) throws IOException {
+        BitSet ids = new BitSet();
+        WriteAheadLog log = new WriteAheadLog(directory);
+        for (long old : log.numbers()) {
+            RecordFile.read(
+                    log.file(old),
+                    (record, place) -> read(record, (id, time, value) -> ids.set(id)));
+        }
+        return ids;
     }
 
     private static void read(ByteBuffer record, Reader reader) {
@@ -122,7 +135,7 @@ final class WriteAheadLog implements Closeable {
     }
 
     private void begin() throws IOException {
-        records = RecordFile.open(file(number + 1), record -> {});
+        records = RecordFile.open(file(number + 1), (record, place) -> {});
         number++;
         RecordFile.forceName(file(number));
     }

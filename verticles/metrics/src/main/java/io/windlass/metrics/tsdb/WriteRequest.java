@@ -1,9 +1,9 @@
 package io.windlass.metrics.tsdb;
 
-import java.util.ArrayList;
-import java.util.List;
+import io.windlass.metrics.tsdb.SampleBatch.Outcome;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The message of remote_write 1.0, in which samples go from one program to another.
@@ -26,6 +26,9 @@ public final class WriteRequest {
     /** The size at which a new message begins. */
     static final int MESSAGE_BYTES = 2 << 20;
 
+    /** The samples that are stored together, so that a long message needs no long batch. */
+    private static final int SLICE_SAMPLES = 4_096;
+
     private static final int METADATA = 0x1A;
     private static final int SYMBOL = 0x22;
     private static final int SERIES_2 = 0x2A;
@@ -41,11 +44,41 @@ public final class WriteRequest {
      * @throws WireException if the message is malformed
      */
     public static void read(byte[] message, SampleBatch batch, Consumer<WireReader> metadata) {
+        read(message, batch, metadata, () -> {});
+    }
+
+    /**
+     * Reads a message and passes its samples to {@code store} in slices. A malformed message keeps
+     * the slices in front of its fault.
+     *
+     * @return the sum of the outcomes
+     */
+    public static Outcome store(
+            byte[] message,
+            SampleBatch batch,
+            Consumer<WireReader> metadata,
+            Function<SampleBatch, Outcome> store) {
+        Outcome[] all = {Outcome.NONE};
+        read(
+                message,
+                batch,
+                metadata,
+                () -> {
+                    if (batch.size() >= SLICE_SAMPLES) {
+                        all[0] = all[0].plus(store.apply(batch));
+                        batch.reset();
+                    }
+                });
+        return all[0].plus(store.apply(batch));
+    }
+
+    private static void read(
+            byte[] message, SampleBatch batch, Consumer<WireReader> metadata, Runnable onSample) {
         WireReader in = new WireReader(message, 0, message.length);
         while (in.hasNext()) {
             int tag = in.tag();
             if (tag == SERIES) {
-                series(message, in.message(), batch);
+                series(message, in.message(), batch, onSample);
             } else if (tag == METADATA) {
                 metadata.accept(in.message());
             } else if (tag == SYMBOL || tag == SERIES_2) {
@@ -56,7 +89,8 @@ public final class WriteRequest {
         }
     }
 
-    private static void series(byte[] message, WireReader in, SampleBatch batch) {
+    private static void series(
+            byte[] message, WireReader in, SampleBatch batch, Runnable onSample) {
         int labels = in.position();
         int end = labels;
         int tag = 0;
@@ -83,6 +117,7 @@ public final class WriteRequest {
             } else {
                 in.skip(tag);
             }
+            onSample.run();
             hasMore = in.hasNext();
             tag = hasMore ? in.tag() : tag;
         }
@@ -107,18 +142,17 @@ public final class WriteRequest {
     /** An encoded message and its number of samples. */
     public record Part(byte[] message, int samples) {}
 
-    /** The samples of a batch as messages of a few megabytes at most. */
-    public static List<Part> write(SampleBatch batch) {
-        return write(batch, true);
+    /** Encodes the samples of a batch as messages of a few megabytes at most, one at a time. */
+    public static void write(SampleBatch batch, Consumer<Part> messages) {
+        write(batch, true, messages);
     }
 
     /** The same without native histograms, whose parts only a Windlass can put together. */
-    public static List<Part> writeNumbers(SampleBatch batch) {
-        return write(batch, false);
+    public static void writeNumbers(SampleBatch batch, Consumer<Part> messages) {
+        write(batch, false, messages);
     }
 
-    private static List<Part> write(SampleBatch batch, boolean hasParts) {
-        List<Part> messages = new ArrayList<>();
+    private static void write(SampleBatch batch, boolean hasParts, Consumer<Part> messages) {
         WriteRequestBuilder writer = new WriteRequestBuilder();
         Optional<StoredSeries> last = Optional.empty();
         int samples = 0;
@@ -128,7 +162,7 @@ public final class WriteRequest {
                 continue;
             }
             if (writer.length() > MESSAGE_BYTES) {
-                messages.add(new Part(writer.finish(), samples));
+                messages.accept(new Part(writer.finish(), samples));
                 last = Optional.empty();
                 samples = 0;
             }
@@ -140,8 +174,7 @@ public final class WriteRequest {
             samples++;
         }
         if (samples > 0) {
-            messages.add(new Part(writer.finish(), samples));
+            messages.accept(new Part(writer.finish(), samples));
         }
-        return messages;
     }
 }

@@ -3,7 +3,7 @@
  *
  * <pre>
  *   SampleBatch --> SampleStore --> SeriesHead of each series     in memory, and in a WriteAheadLog
- *                                       | every half hour, or when there are many
+ *                                       | every half hour, or when memory is short
  *                                       v
  *                                   SampleBlock: a file a flush, of one day, never changed
  *                                       | Compaction: blocks of a day become one

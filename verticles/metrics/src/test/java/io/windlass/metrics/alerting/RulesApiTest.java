@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.vertx.core.Vertx;
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alertstore.AlertsCommand;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.QueryRoom;
 import io.windlass.metrics.promql.SampleSource;
 import io.windlass.metrics.promql.Series;
 import java.util.List;
@@ -41,8 +43,13 @@ class RulesApiTest {
                     LongStream.range(0, 60)
                             .mapToDouble(at -> at == 2 || at / 10 == 1 ? 1 : 0)
                             .toArray();
-            return (matchers, from, to, budget) ->
-                    List.of(new Series(Labels.of("host", "a"), times, values));
+            return (matchers, from, to, budget, reader) ->
+                    reader.accept(new Series(Labels.of("host", "a"), times, values));
+        }
+
+        @Override
+        public QueryRoom queries() {
+            return new QueryRoom(new MemoryPool("queries", 1 << 20), 1);
         }
 
         @Override

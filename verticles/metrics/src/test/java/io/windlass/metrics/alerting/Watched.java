@@ -5,6 +5,7 @@ import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matchers;
+import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.SampleSource;
 import io.windlass.metrics.promql.Series;
 import java.util.ArrayList;
@@ -28,16 +29,14 @@ final class Watched {
 
     /** Metrics that have had their values for ever. */
     private final SampleSource source =
-            (matchers, from, to, budget) -> {
-                List<Series> found = new ArrayList<>();
+            (matchers, from, to, budget, reader) -> {
                 values.forEach(
                         (labels, value) -> {
                             if (Matchers.match(matchers, labels)) {
-                                found.add(
+                                reader.accept(
                                         new Series(labels, new long[] {to}, new double[] {value}));
                             }
                         });
-                return found;
             };
 
     Watched() {
@@ -80,7 +79,7 @@ final class Watched {
                                 (time, samples) -> recorded.putAll(samples),
                                 board,
                                 now,
-                                () -> false);
+                                () -> new SampleBudget(1_000_000));
                 group.rules().forEach(rule -> evaluation.run(group, rule));
             }
         }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AlertsTest {
@@ -78,5 +79,20 @@ class AlertsTest {
     @Test
     void eventsAreReadAsTheyWereEverWritten() throws IOException {
         GoldenEvents.check(feature, Path.of("src/test/resources/golden/alerts/events.txt"));
+    }
+
+    @Test
+    void removalsFreeRoomAndAlertsGoOnWhenRulesAreRefused() {
+        AlertsCommand removal = command(Entry.Kind.RULES, "");
+
+        assertTrue(removal.isFreeing() && !removal.isOpening());
+        assertTrue(command(Entry.Kind.RULES, "{}").isOpening());
+        AlertsCommand alert = command(Entry.Kind.ALERT, "{}");
+        assertTrue(!alert.isFreeing() && !alert.isOpening());
+    }
+
+    private static AlertsCommand command(Entry.Kind kind, String text) {
+        return new AlertsCommand.ChangeEntries(
+                0, Optional.empty(), List.of(new AlertsCommand.Change(kind, "a", text)));
     }
 }

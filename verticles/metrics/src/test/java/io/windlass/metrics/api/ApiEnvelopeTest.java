@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Numbers;
 import io.windlass.metrics.promql.QueryResult;
+import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.Series;
 import java.io.IOException;
 import java.util.List;
@@ -16,7 +17,7 @@ class ApiEnvelopeTest {
             throws IOException {
         List<Series> series = List.of(new Series(Labels.of("a", "é\""), times, values));
         QueryResult answer = new QueryResult(type, series, "text", List.of("w"), List.of());
-        return ApiEnvelope.result(answer, 1_500).body().toString();
+        return ApiEnvelope.result(answer, 1_500, new SampleBudget(99)).body().toString();
     }
 
     @Test

@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.QueryRoom;
 import io.windlass.metrics.tsdb.SampleBatch;
+import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +25,7 @@ class QueryApiTest {
 
     @TempDir Path directory;
 
+    private final MemoryPool memory = new MemoryPool("queries", 400_000);
     private long stepMillis;
     private long now = NOW;
     private SampleStores stores;
@@ -30,7 +34,12 @@ class QueryApiTest {
     @BeforeEach
     void open() throws IOException {
         stores = new SampleStores(directory, 9, () -> NOW);
-        api = new QueryApi(stores, new MetricMetadata(), () -> now += stepMillis);
+        api =
+                new QueryApi(
+                        stores,
+                        new MetricMetadata(SampleRoom.unlimited().metadata()),
+                        new QueryRoom(memory, 1),
+                        () -> now += stepMillis);
         SampleBatch batch = stores.of(0).batch();
         for (String host : List.of("a", "b", "c")) {
             batch.series(Labels.of(Labels.METRIC, "load", "host", host));
@@ -106,5 +115,19 @@ class QueryApiTest {
 
         assertTrue(api.labelValues(asked).body().toString().contains("[\"p\"]"));
         assertEquals("_110000_", EscapedNames.unescape("U___110000_"));
+    }
+
+    @Test
+    void anAnswerHoldsItsMemoryUntilItIsSent() throws IOException {
+        String range = "query=load&start=1700000000&end=1700000200&step=";
+        ApiAnswer answer = api.range(asked(range + "0.2"));
+
+        assertTrue(answer.pieces().size() > 1);
+        assertEquals(answer.length(), memory.used());
+        assertEquals("success", answer.body().toJsonObject().getString("status"));
+        answer.onSent().run();
+        // The values fit, and their text does not.
+        assertThrows(QueryException.class, () -> api.range(asked(range + "0.04")));
+        assertEquals(0, memory.used());
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.airlift.compress.snappy.SnappyCompressor;
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.promql.Engine;
@@ -13,6 +14,7 @@ import io.windlass.metrics.promql.Matcher;
 import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.Series;
 import io.windlass.metrics.tsdb.SampleBatch;
+import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStores;
 import io.windlass.metrics.tsdb.WireException;
 import java.io.ByteArrayOutputStream;
@@ -22,9 +24,12 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +41,7 @@ class RemoteWriteTest {
 
     @TempDir Path directory;
 
-    private final MetricMetadata metadata = new MetricMetadata();
+    private final MetricMetadata metadata = new MetricMetadata(SampleRoom.unlimited().metadata());
     private SampleStores stores;
     private RemoteWrite write;
 
@@ -174,7 +179,9 @@ class RemoteWriteTest {
                 whole.histogram(0).orElseThrow().toString());
         String quantile = "histogram_quantile(0.25, load)";
         assertEquals(1.0, engine.instant(quantile, NOW, budget).series().get(0).value(0));
-        assertEquals(List.of(LOAD), stores.of(0).labels(List.of(), 0, NOW));
+        Set<Labels> listed = new HashSet<>();
+        stores.of(0).labels(List.of(), 0, NOW, budget, listed::add);
+        assertEquals(Set.of(LOAD), listed);
     }
 
     @Test
@@ -211,5 +218,33 @@ class RemoteWriteTest {
         byte[] body = {-1, -1, -1, -1, 7, 0, 0};
 
         assertThrows(WireException.class, () -> sendBody(body));
+    }
+
+    @Test
+    void aLongRequestIsStoredInSlicesAndAFullDiskAnswers507() throws IOException {
+        boolean[] hasDiskRoom = {true};
+        MemoryPool pool = new MemoryPool("series", 2_000_000);
+        stores =
+                new SampleStores(
+                        directory.resolve("small"),
+                        9,
+                        () -> NOW,
+                        new SampleRoom(pool, () -> hasDiskRoom[0]));
+        write = new RemoteWrite(stores, metadata);
+        byte[] message =
+                series(
+                        LOAD,
+                        IntStream.range(0, 30_000)
+                                .mapToObj(i -> sample(NOW - 30_000 + i, 1))
+                                .toArray(byte[][]::new));
+
+        assertEquals(204, send(message).status());
+        assertEquals(30_000, write.stored());
+        assertThrows(WireException.class, () -> send(message, message));
+        assertEquals(0, stores.room().arriving().used());
+        hasDiskRoom[0] = false;
+        ApiAnswer refusal = send(series(LOAD, sample(NOW, 1)));
+        assertEquals(507, refusal.status());
+        assertTrue(refusal.body().toString().contains("disk"));
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Samples in memory. */
 final class MemorySource implements SampleSource {
@@ -64,18 +65,20 @@ final class MemorySource implements SampleSource {
     }
 
     @Override
-    public List<Series> select(
-            List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget) {
-        List<Series> selected = new ArrayList<>();
+    public void read(
+            List<Matcher> matchers,
+            long fromMillis,
+            long toMillis,
+            SampleBudget budget,
+            Consumer<Series> reader) {
         samples.forEach(
                 (labels, all) -> {
                     if (pass(matchers, labels) && fromMillis <= toMillis) {
                         Map<Long, Double> part = all.subMap(fromMillis, true, toMillis, true);
                         budget.take(part.size());
-                        selected.add(series(labels, part));
+                        reader.accept(series(labels, part));
                     }
                 });
-        return selected;
     }
 
     private static boolean pass(List<Matcher> matchers, Labels labels) {

@@ -3,7 +3,9 @@ package io.windlass.metrics.remote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.WriteRequest;
@@ -24,7 +26,7 @@ class ForwardQueueTest {
 
     @TempDir Path directory;
 
-    private final ForwardQueue queue = new ForwardQueue(BYTES_MAX);
+    private final ForwardQueue queue = new ForwardQueue(new MemoryPool("series", BYTES_MAX));
     private final Random random = new Random(1);
     private SampleStore store;
 
@@ -84,7 +86,7 @@ class ForwardQueueTest {
         assertTrue(kept > 0 && kept < added);
         assertEquals(added - kept, queue.left());
         SampleBatch last = store.batch();
-        byte[] message = Snappy.decompress(all.get(all.size() - 1).body());
+        byte[] message = Snappy.decompress(all.get(all.size() - 1).body(), Arrival.uncounted());
         WriteRequest.read(message, last, metadata -> {});
         assertEquals(all.get(all.size() - 1).samples(), last.size());
     }

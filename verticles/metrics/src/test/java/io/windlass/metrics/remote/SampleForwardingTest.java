@@ -11,6 +11,7 @@ import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.Selectors;
 import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStores;
 import io.windlass.metrics.tsdb.WriteRequest;
@@ -54,7 +55,8 @@ class SampleForwardingTest {
                 new SampleForwarding(
                         vertx,
                         new RemoteWriteTarget(url, "secret"),
-                        EgressSettings.of(new AddressPolicy(List.of(), false)));
+                        EgressSettings.of(new AddressPolicy(List.of(), false)),
+                        here.room().forwarding());
         forwarding.start(here);
     }
 
@@ -73,7 +75,7 @@ class SampleForwardingTest {
         if (status == 204) {
             int tenant = Integer.parseInt(exchange.getRequestHeaders().getFirst("X-Scope-OrgID"));
             SampleBatch batch = there.of(tenant).batch();
-            WriteRequest.read(Snappy.decompress(body), batch, metadata -> {});
+            WriteRequest.read(Snappy.decompress(body, Arrival.uncounted()), batch, metadata -> {});
             there.of(tenant).add(batch);
         }
         exchange.sendResponseHeaders(status, -1);

@@ -9,6 +9,8 @@ import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.Selectors;
 import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.tsdb.Arrival;
+import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.WireException;
 import java.io.IOException;
@@ -28,7 +30,9 @@ class ScrapeTest {
     @TempDir Path directory;
 
     private final Scrape scrape =
-            new Scrape(new Target(0, "http://a:1/metrics", TARGET, 1_000), new MetricMetadata());
+            new Scrape(
+                    new Target(0, "http://a:1/metrics", TARGET, 1_000),
+                    new MetricMetadata(SampleRoom.unlimited().metadata()));
     private SampleStore store;
 
     @BeforeEach
@@ -42,7 +46,8 @@ class ScrapeTest {
     }
 
     private void page(int second, String text) throws IOException {
-        scrape.succeeded(store, new Scrape.Page(text, ""), NOW + second * 1_000L, 5);
+        scrape.succeeded(
+                store, new Scrape.Page(text, ""), NOW + second * 1_000L, 5, Arrival.uncounted());
     }
 
     /** The values of a series; {@code stale} where it has ended. */

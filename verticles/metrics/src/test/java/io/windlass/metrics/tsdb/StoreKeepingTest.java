@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.promql.Engine;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matcher;
@@ -129,7 +130,8 @@ class StoreKeepingTest {
         }
         long most = 3 * blocks.all().get(0).length() + 9;
 
-        new Compactor(blocks, new SeriesIndex(1), Retention.USUAL, most).maintain(now + 10 * DAY);
+        new Compactor(blocks, () -> id -> Downsampling.Kind.OTHER, Retention.USUAL, most)
+                .maintain(now + 10 * DAY, true);
 
         assertEquals(
                 List.of(day + "-1-3.minute", day + "-4-6.minute"),
@@ -219,7 +221,11 @@ class StoreKeepingTest {
         Files.write(directory.resolve("series"), bytes);
 
         try (SampleStore store = open(9)) {
-            assertEquals(List.of(series("b")), store.labels(ALL, 0, now));
+            assertEquals(
+                    List.of(series("b")),
+                    store.select(ALL, 0, now, new SampleBudget(99)).stream()
+                            .map(Series::labels)
+                            .toList());
         }
     }
 
@@ -246,7 +252,8 @@ class StoreKeepingTest {
     @Test
     void longLabelsUseUpTheBudgetUntilTheyAreDeleted() throws IOException {
         String host = "h".repeat(60_000);
-        try (SampleStore store = open(100)) {
+        SampleRoom room = new SampleRoom(new MemoryPool("series", 2_900_000), () -> true);
+        try (SampleStore store = new SampleStore(directory, 100, () -> now, room, 0)) {
             for (int i = 0; i < 20; i++) {
                 add(store, host + i, now);
             }

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
+import java.util.function.IntConsumer;
 
 /** Reads the bodies of responses, up to a limit. */
 public final class ResponseBody {
@@ -11,6 +12,12 @@ public final class ResponseBody {
 
     /** Reads the body of a response with the status 200, or fails beyond {@code bytesMax}. */
     public static Future<Buffer> read(HttpClientResponse response, int bytesMax) {
+        return read(response, bytesMax, bytes -> {});
+    }
+
+    /** The same; {@code memory} counts the length of each piece, and throws to refuse it. */
+    public static Future<Buffer> read(
+            HttpClientResponse response, int bytesMax, IntConsumer memory) {
         if (response.statusCode() != 200) {
             return Future.failedFuture("server returned HTTP status " + response.statusCode());
         }
@@ -19,9 +26,17 @@ public final class ResponseBody {
         response.exceptionHandler(whole::tryFail);
         response.handler(
                 piece -> {
-                    body.appendBuffer(piece);
-                    if (body.length() > bytesMax) {
-                        whole.tryFail("the page has more than " + bytesMax + " bytes");
+                    try {
+                        if (body.length() + piece.length() > bytesMax) {
+                            whole.tryFail("the page has more than " + bytesMax + " bytes");
+                        } else if (!whole.future().isComplete()) {
+                            memory.accept(piece.length());
+                            body.appendBuffer(piece);
+                        }
+                    } catch (RuntimeException refused) {
+                        whole.tryFail(refused);
+                    }
+                    if (whole.future().failed()) {
                         response.request().connection().close();
                     }
                 });

@@ -1,0 +1,280 @@
+package io.windlass.metrics.tsdb;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * The samples of a store that no block has yet: in memory, and in the log. Thread-safe; it takes
+ * {@link #sealing} before the lock of the store.
+ */
+final class StoreHead implements Closeable {
+    private static final long SEAL_MILLIS = 1_800_000;
+    private static final int SAMPLES_MAX = 1 << 24;
+    private static final int WAITING_BYTES = 1 << 17;
+
+    /** A block takes an eighth of the disk of a log, so a full disk gains by sealing this much. */
+    private static final int LOG_BYTES_TO_FREE = 1 << 20;
+
+    private static final int SEALS_MAX = 4;
+
+    private final Object lock;
+    private final Object sealing = new Object();
+    private final SeriesCatalog catalog;
+    private final Blocks blocks;
+    private final SampleRoom room;
+    private final Allowance memory;
+    private final LongSupplier clock;
+    private final WriteAheadLog log;
+    private final Bits scratch = new Bits();
+    private long samples;
+    private long sealedSamples;
+    private long sealedBytes;
+    private long sealedAt;
+    private List<StoredSeries> sealed = List.of();
+    private long seal;
+    private boolean isClosed;
+    private volatile Optional<String> logFailure = Optional.empty();
+    private volatile Optional<String> sealFailure = Optional.empty();
+
+    /** Replays the log, also beyond the limit of {@code memory}. */
+    StoreHead(
+            Path directory,
+            Object lock,
+            SeriesCatalog catalog,
+            Blocks blocks,
+            SampleRoom room,
+            Allowance memory,
+            LongSupplier clock)
+            throws IOException {
+        this.lock = lock;
+        this.catalog = catalog;
+        this.blocks = blocks;
+        this.room = room;
+        this.memory = memory;
+        this.clock = clock;
+        this.sealedAt = clock.getAsLong();
+        Map<Integer, StoredSeries> byId = new HashMap<>();
+        catalog.index().unordered().forEach(series -> byId.put(series.id, series));
+        this.log =
+                WriteAheadLog.open(
+                        directory,
+                        blocks.lastSeal(),
+                        (id, time, value) -> {
+                            StoredSeries series = byId.get(id);
+                            if (series != null) {
+                                catalog.admit(series, time, value, sealedAt, true);
+                                keep(series, time, value);
+                            }
+                        });
+    }
+
+    /**
+     * Seals heads until there is memory for a batch. The caller holds no lock, and waits.
+     *
+     * @param isOwn whether the samples are the node's own, which alerts need most when room is
+     *     short
+     * @throws NoRoomException if the disk or the memory takes no samples
+     */
+    void makeRoom(boolean isOwn) {
+        if (isOwn && memory.fits(-room.ownBytes())) {
+            return;
+        }
+        Optional<String> refusal =
+                isOwn ? Optional.empty() : room.diskRefusal().or(() -> logFailure);
+        for (int i = 0; refusal.isEmpty() && isFull(); i++) {
+            if (i == SEALS_MAX) {
+                throw NoRoomException.memory(memory.shortage());
+            }
+            StoreHead largest =
+                    memory.fits(0) || !memory.fitsTenant(0) ? this : room.largest().orElse(this);
+            refusal = largest.relieve(this::isFull);
+        }
+        if (refusal.isPresent()) {
+            throw NoRoomException.disk(refusal.get());
+        }
+    }
+
+    private boolean isFull() {
+        synchronized (lock) {
+            return !memory.fits(0) || samples > 2L * SAMPLES_MAX;
+        }
+    }
+
+    /** Seals if that is still due after other seals; returns the reason if the disk refuses it. */
+    Optional<String> relieve(BooleanSupplier isDue) {
+        try {
+            if (isDue.getAsBoolean()) {
+                synchronized (sealing) {
+                    if (isDue.getAsBoolean()) {
+                        seal();
+                    }
+                }
+            }
+            return Optional.empty();
+        } catch (IOException failure) {
+            return Optional.of(SampleRoom.refusal(failure));
+        }
+    }
+
+    /** The reason why the disk takes no samples of this store; empty if it does. Takes no lock. */
+    Optional<String> refusal() {
+        return logFailure.or(() -> sealFailure.filter(reason -> !memory.fits(0)));
+    }
+
+    /**
+     * Adds a sample; false if it repeats the one before it. Called under the lock.
+     *
+     * @param isOwn true to keep it in memory alone if the log is behind
+     * @throws NoRoomException if the disk does not take the log
+     */
+    boolean add(StoredSeries series, long time, double value, boolean isOwn) {
+        if (log.waiting() + catalog.file().waiting() > WAITING_BYTES && logFailure.isEmpty()) {
+            try {
+                flush();
+            } catch (IOException failure) {
+                logFailure = Optional.of(SampleRoom.refusal(failure));
+            }
+        }
+        Optional<String> failure = logFailure;
+        if (failure.isPresent() && !isOwn) {
+            throw NoRoomException.disk(failure.get());
+        }
+        boolean isNew = keep(series, time, value);
+        if (isNew && log.waiting() <= 2 * WAITING_BYTES) {
+            log.add(series.id, time, value);
+        }
+        return isNew;
+    }
+
+    private boolean keep(StoredSeries series, long time, double value) {
+        long before = series.head == null ? 0 : series.head.bytes();
+        if (series.head == null) {
+            series.head = new SeriesHead();
+        }
+        boolean isNew = series.head.add(time, value, scratch);
+        memory.add(series.head.bytes() - before);
+        samples += isNew ? 1 : 0;
+        return isNew;
+    }
+
+    private void flush() throws IOException {
+        synchronized (lock) {
+            catalog.file().write();
+            log.write();
+        }
+    }
+
+    /** Writes the buffered samples to the log and syncs it; a success ends the refusals. */
+    void write() throws IOException {
+        try {
+            flush();
+            catalog.file().force();
+            log.force();
+            logFailure = Optional.empty();
+        } catch (IOException failure) {
+            logFailure = Optional.of(SampleRoom.refusal(failure));
+            throw failure;
+        }
+    }
+
+    boolean isSealDue() {
+        synchronized (lock) {
+            return samples >= SAMPLES_MAX
+                    || clock.getAsLong() - sealedAt >= SEAL_MILLIS
+                    || !sealed.isEmpty()
+                    || (samples > 0 && !memory.fits(0))
+                    || (log.length() > LOG_BYTES_TO_FREE && !room.hasDiskRoom());
+        }
+    }
+
+    boolean hasManyEnded() {
+        return catalog.hasManyEnded();
+    }
+
+    /** Writes all samples to blocks, and takes the ended series out of memory. */
+    void seal() throws IOException {
+        synchronized (sealing) {
+            try {
+                if (!sealed.isEmpty()) {
+                    // The disk did not take these; the newer ones come behind them.
+                    writeSealed();
+                }
+                swap();
+                writeSealed();
+                catalog.sweep();
+                catalog.retire();
+                sealFailure = Optional.empty();
+            } catch (IOException failure) {
+                sealFailure = Optional.of(SampleRoom.refusal(failure));
+                throw failure;
+            }
+        }
+    }
+
+    private void swap() throws IOException {
+        synchronized (lock) {
+            if (isClosed) {
+                throw new IOException("the node is stopping");
+            }
+            catalog.file().write();
+            seal = log.rotate() - 1;
+            sealed = catalog.index().all().stream().filter(series -> series.head != null).toList();
+            for (StoredSeries series : sealed) {
+                series.sealed = series.head;
+                series.head = null;
+            }
+            sealedSamples = samples;
+            sealedBytes = memory.held();
+            samples = 0;
+            sealedAt = clock.getAsLong();
+        }
+    }
+
+    private void writeSealed() throws IOException {
+        catalog.file().force();
+        List<SampleBlock> fresh = new SealWriter(blocks, sealed, seal).write();
+        synchronized (lock) {
+            blocks.replace(List.of(), fresh);
+            sealed.forEach(series -> series.sealed = null);
+            sealed = List.of();
+            sealedSamples = 0;
+            memory.add(isClosed ? 0 : -sealedBytes);
+            log.deleteBefore(seal + 1);
+        }
+    }
+
+    /** Forgets the series that have samples neither here nor in a block. */
+    void forgetUnused() throws IOException {
+        synchronized (sealing) {
+            catalog.forgetUnused(blocks.series());
+        }
+    }
+
+    /** The memory of the samples. */
+    long bytes() {
+        return memory.held();
+    }
+
+    long samples() {
+        synchronized (lock) {
+            return samples + sealedSamples;
+        }
+    }
+
+    long logBytes() {
+        return log.length();
+    }
+
+    @Override
+    public void close() throws IOException {
+        isClosed = true;
+        log.close();
+    }
+}

@@ -1,0 +1,149 @@
+package io.windlass.metrics.promql;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.kernel.ports.MemoryPool;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class QueryRoomTest {
+    private static final long MINUTE = 60_000;
+    private static final int STEPS = 200;
+
+    private final MemoryPool pool = new MemoryPool("queries", 200_000);
+    private final QueryRoom room = new QueryRoom(pool, 1);
+
+    /** 400 counters that rise by 1 a second; their samples take six times the pool. */
+    private final Engine engine =
+            new Engine(
+                    (matchers, from, to, budget, reader) -> {
+                        long[] times =
+                                LongStream.range(0, STEPS).map(step -> step * MINUTE).toArray();
+                        double[] values =
+                                LongStream.of(times).mapToDouble(time -> time / 1_000.0).toArray();
+                        for (int i = 0; i < 400; i++) {
+                            budget.take(STEPS);
+                            reader.accept(
+                                    new Series(
+                                            Labels.of(Labels.METRIC, "x_total", "id", "i" + i),
+                                            times,
+                                            values));
+                        }
+                    });
+
+    private Series range(String query) {
+        try (SampleBudget budget = room.ofRequest(0, () -> false)) {
+            return budget.run(
+                            () ->
+                                    engine.range(
+                                            query,
+                                            150 * MINUTE,
+                                            (STEPS - 1) * MINUTE,
+                                            MINUTE / 10,
+                                            budget))
+                    .series()
+                    .get(0);
+        } finally {
+            assertEquals(0, pool.used());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "sum(rate(x_total[5m])) | 400",
+                "avg(100 - 2 * 10 * irate(x_total[5m])) | 80",
+                "count(x_total > 5) | 400",
+                "max(clamp_max(-abs(x_total), -1)) | -9000",
+                "stddev(x_total) | 0",
+                "sum(rate(x_total[5m])) / count(x_total) | 1"
+            })
+    void anAggregationHoldsOneSeriesAtATime(String query, double first) {
+        assertEquals(first, range(query).value(0), 1e-9);
+    }
+
+    @Test
+    void aResultBeyondTheMemoryIsRefusedForGood() {
+        QueryException refusal =
+                assertThrows(QueryException.class, () -> range("rate(x_total[5m])"));
+
+        assertEquals(QueryException.Kind.EXECUTION, refusal.kind());
+        assertTrue(refusal.getMessage().contains("memory for queries"), refusal.getMessage());
+    }
+
+    @Test
+    void requestsLeaveMemoryToRules() {
+        try (SampleBudget dashboard = room.ofRequest(0, () -> false);
+                SampleBudget late = room.ofRequest(1, () -> true);
+                SampleBudget rule = room.ofRule(0, () -> false)) {
+            dashboard.takeBytes(150_000);
+
+            assertEquals(
+                    QueryException.Kind.UNAVAILABLE,
+                    assertThrows(
+                                    QueryException.class,
+                                    () ->
+                                            late.run(
+                                                    () -> {
+                                                        late.take(1);
+                                                        return 0;
+                                                    }))
+                            .kind());
+            assertEquals(
+                    400,
+                    rule.run(() -> engine.instant("count(x_total)", MINUTE, rule))
+                            .series()
+                            .get(0)
+                            .value(0));
+        }
+    }
+
+    @Test
+    void aQueryBeginsAgainWhenAnotherHasReturnedItsMemory() {
+        SampleBudget other = room.ofRequest(0, () -> false);
+        other.takeBytes(150_000);
+        // The waiting query asks whether it is late, and the other one ends at that moment.
+        try (SampleBudget waiting =
+                room.ofRequest(
+                        0,
+                        () -> {
+                            other.close();
+                            return false;
+                        })) {
+            int[] attempts = {0};
+            waiting.run(
+                    () -> {
+                        attempts[0]++;
+                        waiting.takeBytes(100_000);
+                        return 0;
+                    });
+
+            assertEquals(2, attempts[0]);
+        }
+    }
+
+    @Test
+    void aLongQueryLetsAShortOneHaveItsTurn() {
+        SampleBudget slow = room.ofRequest(0, () -> false);
+        boolean isServed =
+                slow.run(
+                        () -> {
+                            CompletableFuture<Boolean> rule =
+                                    CompletableFuture.supplyAsync(
+                                            () -> room.ofRule(0, () -> false).run(() -> true));
+                            Stream.generate(rule::isDone)
+                                    .takeWhile(isDone -> !isDone)
+                                    .forEach(again -> slow.checkTime());
+                            return rule.join();
+                        });
+
+        assertTrue(isServed);
+    }
+}
