@@ -50,9 +50,6 @@ public final class Metrics {
     /** The queries that take turns, for each processor that they may use. */
     private static final int QUERIES_PER_PROCESSOR = 4;
 
-    /** The largest batch of transfers, for which metrics leave room among the request bodies. */
-    private static final long BATCH_BYTES = 4 << 20;
-
     private final Vertx vertx;
     private final SampleStores stores;
     private final MetricMetadata metadata;
@@ -143,17 +140,13 @@ public final class Metrics {
     public List<DescribedHandler> handlers(
             Callers callers, MemoryPool bodies, NodeAlerts alerts, String version) {
         HttpGate gate = new HttpGate(callers);
-        long bodyBytes =
-                Math.max(
-                        bodies.limit() / 2,
-                        Math.min(2 * BATCH_BYTES, bodies.limit() - BATCH_BYTES));
-        MemoryPool large = bodies.share(bodyBytes);
+
         int processors = Workers.halfOfProcessors();
         return new MetricsHandlers(
                         new ApiHandler.Shared(
                                 "metrics",
                                 gate,
-                                large,
+                                bodies,
                                 new Workers(
                                         vertx,
                                         "samples-queries",
@@ -161,7 +154,7 @@ public final class Metrics {
                         new ApiHandler.Shared(
                                 "metrics",
                                 gate,
-                                large,
+                                bodies,
                                 new Workers(vertx, "samples-writes", processors)),
                         new ApiHandler.Shared(
                                 "metrics", gate, bodies, new Workers(vertx, "samples-requests")),

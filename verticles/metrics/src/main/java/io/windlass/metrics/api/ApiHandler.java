@@ -64,7 +64,7 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
     public void open(HttpServerRequest request, List<String> path, long startNanos) {
         HttpGate.Entry entry = shared.gate().admit(request, permission());
         boolean hasBody = !request.method().equals(HttpMethod.GET);
-        int most = hasBody ? (int) Math.min(bodyBytes, shared.bodies().limit()) : 0;
+        int most = hasBody ? bodyBytes : 0;
         new BodyCollector(
                         request,
                         new BodyLimit(most, shared.bodies()),
