@@ -1,5 +1,6 @@
 package io.windlass.server.simulation.harness;
 
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.Carrier;
 import io.windlass.kernel.channel.ChannelFeature;
@@ -9,7 +10,9 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.ports.Clock;
+import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.rule.Command;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -39,8 +42,14 @@ record Couriers(Life life, List<Feature<?>> features, List<? extends Alignment.P
     }
 
     private static <S> void submitDue(Partition partition, Feature<S> feature, long now) {
-        feature.due(partition.committed(feature), now)
-                .forEach(command -> partition.submit(feature, command, reply -> {}));
+        List<Command<S>> due = new ArrayList<>();
+        partition.ask(
+                feature,
+                (rows, newest) -> {
+                    due.addAll(feature.read(rows, () -> feature.due(rows, now)));
+                    return new Finding.Found<>(Answer.done(out -> {}));
+                },
+                done -> due.forEach(command -> partition.submit(feature, command, reply -> {})));
     }
 
     private <S extends ChannelState> Consumer<Partition> courier(

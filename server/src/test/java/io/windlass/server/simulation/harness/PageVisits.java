@@ -80,10 +80,38 @@ public record PageVisits(NodeUnderTest node, int partitions) {
                     .post(here -> here.submit(feature, intent.command(), shown));
         } else {
             Verb.Asking<S> asking = good(((Verb.Ask<S>) reading.verb()).reader().read(visit));
-            Verb.Inquiry<S> inquiry = (Verb.Inquiry<S>) asking;
+            if (!(asking instanceof Verb.Inquiry<S> inquiry)) {
+                gather(up, feature, (Verb.Gathering<S>) asking, 0, shown);
+                return;
+            }
             up.life(inquiry.route().partition(partitions).orElseThrow())
                     .post(here -> here.ask(feature, inquiry.question(), shown));
         }
+    }
+
+    private <S> void gather(
+            Up up,
+            Feature<S> feature,
+            Verb.Gathering<S> gathering,
+            int index,
+            Consumer<Reply> then) {
+        if (index == partitions) {
+            gathering
+                    .answer()
+                    .ifPresentOrElse(
+                            answer -> then.accept(Reply.of(answer)),
+                            () -> gather(up, feature, gathering, 0, then));
+            return;
+        }
+        Consumer<Reply> next =
+                reply -> {
+                    if (reply.isAccepted()) {
+                        gather(up, feature, gathering, index + 1, then);
+                    } else {
+                        then.accept(reply);
+                    }
+                };
+        up.life(index).post(here -> here.ask(feature, gathering.question(index), next));
     }
 
     private static <T> T good(Read<? extends T> read) {

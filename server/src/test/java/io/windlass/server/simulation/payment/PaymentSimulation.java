@@ -48,8 +48,9 @@ final class PaymentSimulation {
                         PaymentSettings.Stripe.NONE,
                         Optional.empty(),
                         chance.fork());
-        HotelFeature hotel = new HotelFeature(settings);
-        this.payments = new PaymentFeature(settings);
+        int kept = seed % 2 == 0 ? 0 : Integer.MAX_VALUE;
+        HotelFeature hotel = new HotelFeature(settings, kept);
+        this.payments = new PaymentFeature(settings, kept);
         List<Feature<?>> features = List.of(wallet, hotel, payments);
         this.booking = new BookingNode(chance, drawn, features);
         NodeUnderTest node = booking.node;

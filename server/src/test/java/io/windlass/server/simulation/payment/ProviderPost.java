@@ -1,6 +1,7 @@
 package io.windlass.server.simulation.payment;
 
 import io.windlass.features.payment.PaymentFeature;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonMembers;
@@ -8,6 +9,7 @@ import io.windlass.kernel.effect.OutboundCall;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Partition;
+import io.windlass.kernel.query.Finding;
 import io.windlass.server.simulation.harness.Chance;
 import io.windlass.server.simulation.harness.Life;
 import io.windlass.server.simulation.harness.NodeUnderTest;
@@ -68,8 +70,23 @@ final class ProviderPost {
     }
 
     private <S> void send(Life life, Partition here, Feature<S> feature, String place) {
-        for (Effect<S> effect :
-                feature.effects(here.committed(feature), node.clock().epochNanos())) {
+        here.ask(
+                feature,
+                (rows, now) -> {
+                    send(life, feature.read(rows, () -> built(feature, rows)), feature, place);
+                    return new Finding.Found<>(Answer.done(out -> {}));
+                },
+                done -> {});
+    }
+
+    private <S> List<Effect<S>> built(Feature<S> feature, S rows) {
+        return feature.effects(rows, node.clock().epochNanos()).stream()
+                .map(one -> new Effect<>(one.id(), one.call(), one.then()))
+                .toList();
+    }
+
+    private <S> void send(Life life, List<Effect<S>> effects, Feature<S> feature, String place) {
+        for (Effect<S> effect : effects) {
             String id = place + feature.name() + " " + effect.id();
             if (onTheWay.add(id)) {
                 carry(

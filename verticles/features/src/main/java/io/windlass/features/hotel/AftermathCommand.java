@@ -14,6 +14,12 @@ sealed interface AftermathCommand extends HotelCommand {
     @Message(value = SettleOnline.NUMBER + PaymentOutcome.LATER, format = 3)
     record SettleLater(Arrival arrival, PaymentOutcome outcome)
             implements AftermathCommand, ChannelCommand<Hotels> {
+
+        @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
         @Override
         public Outcome<Hotels> decideNext(Hotels state, Moment moment) {
             return Outcome.logged(new AftermathEvent.LaterSettled(this));

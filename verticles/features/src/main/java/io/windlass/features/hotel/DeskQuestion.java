@@ -75,7 +75,7 @@ sealed interface DeskQuestion extends Question<Hotels> {
                     Answer.done(
                             new Page(
                                     page.stream()
-                                            .map(one -> committed.reservations.at(one.row()))
+                                            .map(one -> one.reservation().get())
                                             .map(one -> Booking.of(one, committed))
                                             .toList(),
                                     found.size() > page.size()
@@ -110,7 +110,7 @@ sealed interface DeskQuestion extends Question<Hotels> {
             List<Reservation> arriving =
                     inHouse.stream()
                             .filter(one -> one.checkIn().equals(date))
-                            .map(one -> committed.reservations.at(one.row()))
+                            .map(one -> one.reservation().get())
                             .toList();
             Denomination money = hotel.get().money();
             return new Finding.Found<>(

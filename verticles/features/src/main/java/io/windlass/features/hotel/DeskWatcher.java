@@ -48,14 +48,16 @@ final class DeskWatcher implements Watcher<Hotels> {
         if (committed.stays.changes(number) == changes) {
             return List.of();
         }
+        List<Guests> guests = committed.stays.in(number, date);
+        committed.archive().requireFetched();
         boolean isFirst = changes < 0;
         changes = committed.stays.changes(number);
         List<Document> news = new ArrayList<>();
         int rooms = 0;
-        for (Guests one : committed.stays.in(number, date)) {
+        for (Guests one : guests) {
             rooms += one.status().holdsRooms() ? one.rooms() : 0;
             if (told.put(one.number(), one.status()) != one.status()) {
-                news.add(news(committed.reservations.at(one.row())));
+                news.add(news(one.reservation().get()));
             }
         }
         if (isFirst || !news.isEmpty()) {

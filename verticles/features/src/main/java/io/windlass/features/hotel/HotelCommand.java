@@ -14,4 +14,11 @@ sealed interface HotelCommand extends RecordCommand<Hotels>
                 PayOnline,
                 SettleOnline,
                 NoteTidings,
-                AftermathCommand {}
+                AftermathCommand,
+                PackNights {
+    /** A command that opens nothing winds up what an admitted one has begun. */
+    @Override
+    default boolean isFreeing() {
+        return !isOpening();
+    }
+}

@@ -13,4 +13,5 @@ sealed interface HotelEvent extends DescribedEvent<Hotels>
                 ReservationPayingOnline,
                 OnlineSettled,
                 TidingsNoted,
-                AftermathEvent {}
+                AftermathEvent,
+                NightsPacked {}

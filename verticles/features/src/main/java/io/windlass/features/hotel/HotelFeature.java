@@ -9,12 +9,16 @@ import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.record.MessageTypes;
+import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Hotels and their reservations. */
@@ -24,15 +28,20 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
     private static final List<MessageType<Command<Hotels>>> COMMANDS =
             Stream.concat(
                             MessageTypes.<Command<Hotels>>of(HotelCommand.class).stream(),
-                            Stream.of(Hotels.CHANNELS.<Hotels>command()))
+                            Stream.concat(
+                                    Stream.of(Hotels.CHANNELS.<Hotels>command()),
+                                    Hotels.ARCHIVE.<Hotels>commands().stream()))
                     .toList();
     private static final List<MessageType<Event<Hotels>>> EVENTS =
             Stream.concat(
                             MessageTypes.<Event<Hotels>>of(HotelEvent.class).stream(),
-                            Stream.of(Hotels.CHANNELS.<Hotels>event()))
+                            Stream.concat(
+                                    Stream.of(Hotels.CHANNELS.<Hotels>event()),
+                                    Hotels.ARCHIVE.<Hotels>events().stream()))
                     .toList();
 
     private final PaymentSettings payments;
+    private final int kept;
 
     /** Creates the feature for tools and tests that take no card payments. */
     public HotelFeature() {
@@ -41,7 +50,13 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
 
     /** Creates the feature with card payments at the provider of {@code payments}. */
     public HotelFeature(PaymentSettings payments) {
+        this(payments, RecordArchive.KEPT);
+    }
+
+    /** Creates the feature; about {@code kept} ended stays remain in memory. */
+    public HotelFeature(PaymentSettings payments, int kept) {
         this.payments = payments;
+        this.kept = kept;
     }
 
     @Override
@@ -76,7 +91,17 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
 
     @Override
     public Hotels state(TableSource source) {
-        return new Hotels(source, payments);
+        return new Hotels(source, payments, kept);
+    }
+
+    @Override
+    public Outcome<Hotels> decide(Command<Hotels> command, Hotels decided, Moment moment) {
+        return decided.archive().decide(command, decided, moment);
+    }
+
+    @Override
+    public <T> T read(Hotels committed, Supplier<T> reader) {
+        return committed.archive().read(reader);
     }
 
     @Override
@@ -126,6 +151,13 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
                 .byEnd
                 .between(0, nowNanos, DUE_MAX)
                 .forEach(one -> due.add(new EndDraft(one.id())));
+        if (payments.isUpgraded().getAsBoolean()) {
+            List<Night.Id> unpacked = committed.nights.unpacked();
+            if (!unpacked.isEmpty()) {
+                due.add(new PackNights(unpacked));
+            }
+            due.addAll(committed.archive().due(nowNanos));
+        }
         return due;
     }
 }

@@ -7,7 +7,10 @@ import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.ChannelTables;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.ArchiveState;
+import io.windlass.kernel.record.ArchiveTables;
 import io.windlass.kernel.record.DecidedIds;
+import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.DecidedId;
@@ -20,11 +23,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The hotels of one partition. */
-final class Hotels implements ChannelState {
+final class Hotels implements ChannelState, ArchiveState {
     /** The upper byte of the message numbers. */
     static final int SYSTEM = 6;
 
     static final ChannelTables CHANNELS = new ChannelTables("hotel", SYSTEM, 2);
+    static final ArchiveTables ARCHIVE = new ArchiveTables("hotel", SYSTEM);
 
     private static final RowType<DecidedId> KEYS = DecidedId.rows("reservation-keys");
 
@@ -38,6 +42,8 @@ final class Hotels implements ChannelState {
                                     Tidings.ROWS,
                                     KEYS),
                             CHANNELS.all(),
+                            ARCHIVE.all(),
+                            Nights.TABLES,
                             List.of(Aftermath.ROWS))
                     .<RowType<?>>flatMap(List::stream)
                     .toList();
@@ -49,7 +55,7 @@ final class Hotels implements ChannelState {
 
     final Records<Hotel.Id, Hotel> hotels;
     final Records<RoomType.Id, RoomType> roomTypes;
-    final Records<Night.Id, Night> nights;
+    final Nights nights;
     final Records<Reservation.Id, Reservation> reservations;
 
     /** The types of room by the number of their hotel. */
@@ -59,27 +65,41 @@ final class Hotels implements ChannelState {
     final SortedRecords<Reservation> byEnd;
 
     final WebhookOutbox<Long, Tidings> tidings;
-    final Arrivals stays = new Arrivals();
+    final Arrivals stays;
     final Records<Reservation.Id, Aftermath> aftermaths;
     final RefusedRefunds refused = new RefusedRefunds();
     final DecidedIds keys;
+    private final RecordArchive archive;
     private final Channels channels;
     private final PaymentSettings settings;
 
-    Hotels(TableSource source, PaymentSettings settings) {
+    /** The state; about {@code kept} ended stays remain in memory. */
+    Hotels(TableSource tables, PaymentSettings settings, int kept) {
+        this.archive = ARCHIVE.in(tables);
+        TableSource source = archive.tables();
         this.settings = settings;
         this.hotels = Hotel.ROWS.in(source);
         this.roomTypes = RoomType.ROWS.in(source);
-        this.nights = Night.ROWS.in(source);
+        this.nights = new Nights(source);
         this.reservations = Reservation.ROWS.in(source);
         this.byHotel = roomTypes.sortedBy(RoomType::hotel);
         this.byEnd = reservations.sortedBy(Hotels::end);
         this.tidings = new WebhookOutbox<>(Tidings.ROWS.in(source));
+        this.stays = new Arrivals(reservations, archive);
         reservations.follow(stays);
         reservations.follow(refused);
         this.keys = new DecidedIds(source, KEYS);
         this.channels = CHANNELS.in(source);
         this.aftermaths = Aftermath.ROWS.in(source);
+        // The order is a disk format.
+        archive.add(reservations, kept, Hotels::hasEnded).with(aftermaths);
+        archive.add(
+                nights.blocks, 0, (block, now) -> Stay.isPast(block.id().end().minusDays(1), now));
+    }
+
+    @Override
+    public RecordArchive archive() {
+        return archive;
     }
 
     @Override
@@ -87,13 +107,8 @@ final class Hotels implements ChannelState {
         return channels;
     }
 
-    Night night(int roomType, LocalDate date) {
-        Night.Id id = new Night.Id(roomType, date);
-        return nights.find(id).orElseGet(() -> new Night(id, 0, Night.Terms.USUAL));
-    }
-
     Offer offer(Hotel hotel, RoomType type, LocalDate date) {
-        return new Offer(hotel, type, night(type.number(), date));
+        return new Offer(hotel, type, nights.between(type.number(), date, date.plusDays(1)).get(0));
     }
 
     /** The currency of a reservation's hotel, which never changes. */
@@ -108,10 +123,12 @@ final class Hotels implements ChannelState {
         boolean holds = reservation.status().holdsRooms();
         if (holds != before.holdsRooms()) {
             int rooms = holds ? reservation.stay().rooms() : -reservation.stay().rooms();
-            reservation
-                    .stay()
-                    .nights()
-                    .forEach(date -> nights.put(night(reservation.roomType(), date).plus(rooms)));
+            Stay stay = reservation.stay();
+            nights.change(
+                    reservation.roomType(),
+                    stay.checkIn(),
+                    stay.checkOut(),
+                    night -> night.plus(rooms));
         }
         reservations.put(reservation);
         if (before != reservation.status()) {
@@ -131,6 +148,17 @@ final class Hotels implements ChannelState {
     /** The address where the guest pays. */
     String page(Reservation.Online online) {
         return settings.page(online.token(), online.isStripe());
+    }
+
+    /** Whether a stay is over or cancelled, and no refund is under way or refused. */
+    private static boolean hasEnded(Reservation one, long nowNanos) {
+        return switch (one.status()) {
+            case PAID -> Stay.isPast(one.stay().checkOut(), nowNanos);
+            case CANCELLED ->
+                    one.money().giving() == Reservation.Giving.NOTHING
+                            || one.money().giving() == Reservation.Giving.DONE;
+            default -> false;
+        };
     }
 
     private static long end(Reservation reservation) {

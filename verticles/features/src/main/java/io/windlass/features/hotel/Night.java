@@ -32,10 +32,7 @@ record Night(Id id, int taken, Terms terms) {
             int minStay,
             boolean stopSell,
             boolean closedToArrival,
-            boolean closedToDeparture) {
-        static final Terms USUAL =
-                new Terms(Optional.empty(), Optional.empty(), 1, false, false, false);
-    }
+            boolean closedToDeparture) {}
 
     Night plus(int rooms) {
         return new Night(id, taken + rooms, terms);

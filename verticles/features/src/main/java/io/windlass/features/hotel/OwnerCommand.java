@@ -124,6 +124,11 @@ sealed interface OwnerCommand extends HotelCommand {
         private static final int NIGHTS_MAX = 4_000;
 
         @Override
+        public boolean isOpening() {
+            return true;
+        }
+
+        @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
             Optional<Hotel> hotel = state.hotels.find(id);
             if (hotel.isEmpty()) {
@@ -146,7 +151,12 @@ sealed interface OwnerCommand extends HotelCommand {
                 }
                 nights += change.nightCount();
             }
-            return Outcome.logged(new OwnerEvent.InventoryChanged(this, nights));
+            HotelEvent changed = new OwnerEvent.InventoryChanged(this, nights);
+            return state.nights.isPacking()
+                    ? Outcome.logged(changed)
+                    : new Outcome.Logged<>(
+                            List.of(new NightsPacked(new PackNights(List.of())), changed),
+                            List.of(changed));
         }
     }
 
@@ -157,6 +167,12 @@ sealed interface OwnerCommand extends HotelCommand {
             @Property(value = "The price steps; the highest one reached applies.", max = 20)
                     List<PriceStep> steps)
             implements OwnerCommand {
+
+        @Override
+        public boolean isOpening() {
+            return true;
+        }
+
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
             Optional<Hotel> hotel = state.hotels.find(id);

@@ -105,11 +105,11 @@ sealed interface OwnerEvent extends HotelEvent {
             Hotel hotel = state.hotels.find(cause.id()).orElseThrow();
             for (Change change : cause.changes()) {
                 int type = state.roomTypes.find(change.type(cause.id())).orElseThrow().number();
-                change.from()
-                        .datesUntil(change.to())
-                        .map(date -> state.night(type, date))
-                        .map(night -> night.with(change.after(night.terms(), hotel.money())))
-                        .forEach(state.nights::put);
+                state.nights.change(
+                        type,
+                        change.from(),
+                        change.to(),
+                        night -> night.with(change.after(night.terms(), hotel.money())));
             }
         }
 

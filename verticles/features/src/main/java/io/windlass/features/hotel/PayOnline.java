@@ -21,6 +21,12 @@ import java.util.Optional;
 @Message(value = 0x060B, format = 2)
 record PayOnline(Reservation.Id id, String returnUrl, PaymentSettings.Ticket ticket, int partition)
         implements HotelCommand, LastingCommand<Hotels> {
+
+    @Override
+    public boolean isOpening() {
+        return true;
+    }
+
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {
         Optional<Outcome<Hotels>> known = Payable.outcome(state, id, moment);

@@ -18,6 +18,13 @@ import java.util.Optional;
 @Message(value = 0x0608, format = 2)
 record PayReservation(Reservation.Id id, String accountId, int partition)
         implements HotelCommand, LastingCommand<Hotels> {
+
+    /** It is admitted as a transfer is: a refused one can be repeated without end. */
+    @Override
+    public boolean isFreeing() {
+        return false;
+    }
+
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {
         Optional<Outcome<Hotels>> known = Payable.outcome(state, id, moment);

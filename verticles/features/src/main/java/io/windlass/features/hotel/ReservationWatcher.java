@@ -58,11 +58,16 @@ final class ReservationWatcher implements Watcher<Hotels> {
     /** A draft that has expired is forgotten a day later. */
     @Override
     public List<Document> news(Hotels committed) {
+        if (told.isPresent() && !committed.reservations.isInMemory(id)) {
+            // An archived reservation comes back into memory before it changes.
+            return List.of();
+        }
         Optional<News> now =
                 committed
                         .reservations
                         .find(id)
                         .map(one -> new News("reservation", id, one.status()));
+        committed.archive().requireFetched();
         boolean isNew = now.isPresent() && !told.equals(now);
         told = now.or(() -> told);
         return isNew ? List.of(now.get()) : List.of();

@@ -16,9 +16,12 @@ record Selling(List<Offer> nights, Offer departure) {
     record Rule(String word, LocalDate date) {}
 
     static Selling of(Hotels state, Hotel hotel, RoomType type, LocalDate from, LocalDate to) {
-        return new Selling(
-                from.datesUntil(to).map(date -> state.offer(hotel, type, date)).toList(),
-                state.offer(hotel, type, to));
+        List<Offer> offers =
+                state.nights.between(type.number(), from, to.plusDays(1)).stream()
+                        .map(night -> new Offer(hotel, type, night))
+                        .toList();
+        int last = offers.size() - 1;
+        return new Selling(offers.subList(0, last), offers.get(last));
     }
 
     /** The first restriction that forbids the stay. */

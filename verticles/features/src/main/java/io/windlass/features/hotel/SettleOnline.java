@@ -15,6 +15,11 @@ record SettleOnline(Arrival arrival, PaymentOutcome outcome)
     static final int NUMBER = 0x060C;
 
     @Override
+    public boolean isFreeing() {
+        return true;
+    }
+
+    @Override
     public Outcome<Hotels> decideNext(Hotels state, Moment moment) {
         Reservation now = state.reservations.find(id()).orElseThrow();
         return Outcome.logged(new OnlineSettled(this, now.total(), now.money().online()));

@@ -15,6 +15,11 @@ record SettleReservation(Arrival arrival, TransferOutcome outcome)
     static final int NUMBER = 0x060A;
 
     @Override
+    public boolean isFreeing() {
+        return true;
+    }
+
+    @Override
     public Outcome<Hotels> decideNext(Hotels state, Moment moment) {
         Reservation now = state.reservations.find(id()).orElseThrow();
         boolean isRefund = now.status() == Status.CANCELLED;

@@ -6,7 +6,6 @@ import io.windlass.kernel.record.Property;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The rooms and dates that a guest requests. */
 record Stay(
@@ -38,13 +37,14 @@ record Stay(
             @Property(value = "The email address.", example = "ann@example.org")
                     Optional<String> email) {}
 
-    Stream<LocalDate> nights() {
-        return checkIn.datesUntil(checkOut);
+    /** Whether a day is past in every time zone. */
+    static boolean isPast(LocalDate date, long nowNanos) {
+        return date.toEpochDay() < nowNanos / NANOS_PER_DAY - 1;
     }
 
     /** Validates the dates. A check-in is refused once it is past in every time zone. */
     Optional<Malformed> wrong(long nowNanos) {
-        return checkIn.toEpochDay() < nowNanos / NANOS_PER_DAY - 1
+        return isPast(checkIn, nowNanos)
                 ? Optional.of(new Malformed(INVALID, "check_in", "check_in lies in the past"))
                 : wrong("check_out", checkIn, checkOut, NIGHTS_MAX);
     }

@@ -5,7 +5,7 @@
  * <pre>
  *   hotels        number, terms, account, price steps
  *   room-types    number, rooms, rate
- *   hotel-nights  type of room, date      taken rooms, and what differs from the type
+ *   night blocks  type of room, 32 days   taken rooms, and what differs from the type
  *   reservations  stay, price of each night, state
  *
  *   DRAFT --pay--> PENDING --money has moved--> PAID --cancel--> CANCELLED --refund--&gt; wallet

@@ -48,13 +48,17 @@ import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.record.MessageTypes;
+import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The payment system: charges, refunds, payouts and reconciliation. */
@@ -78,7 +82,9 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
                                     FaultCommand.class,
                                     SettleTransfer.class)
                                     .stream(),
-                            Stream.of(Payments.CHANNELS.<Payments>command()))
+                            Stream.concat(
+                                    Stream.of(Payments.CHANNELS.<Payments>command()),
+                                    Payments.ARCHIVE.<Payments>commands().stream()))
                     .toList();
     private static final List<MessageType<Event<Payments>>> EVENTS =
             Stream.concat(
@@ -96,14 +102,23 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
                                     FaultEvent.class,
                                     TransferSettled.class)
                                     .stream(),
-                            Stream.of(Payments.CHANNELS.<Payments>event()))
+                            Stream.concat(
+                                    Stream.of(Payments.CHANNELS.<Payments>event()),
+                                    Payments.ARCHIVE.<Payments>events().stream()))
                     .toList();
 
     private final PaymentSettings settings;
+    private final int kept;
 
     /** Creates the feature with the provider that {@code settings} names. */
     public PaymentFeature(PaymentSettings settings) {
+        this(settings, RecordArchive.KEPT);
+    }
+
+    /** Creates the feature; about {@code kept} finished rows of each kind stay in memory. */
+    public PaymentFeature(PaymentSettings settings, int kept) {
         this.settings = settings;
+        this.kept = kept;
     }
 
     @Override
@@ -138,7 +153,17 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
 
     @Override
     public Payments state(TableSource source) {
-        return new Payments(source, settings);
+        return new Payments(source, settings, kept);
+    }
+
+    @Override
+    public Outcome<Payments> decide(Command<Payments> command, Payments decided, Moment moment) {
+        return decided.archive().decide(command, decided, moment);
+    }
+
+    @Override
+    public <T> T read(Payments committed, Supplier<T> reader) {
+        return committed.archive().read(reader);
     }
 
     @Override
@@ -204,6 +229,7 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
         due.addAll(new StripeCalls(committed, settings, nowNanos).failures());
         if (settings.isUpgraded().getAsBoolean()) {
             due.addAll(ModeCommand.due(committed, settings.psp()));
+            due.addAll(committed.archive().due(nowNanos));
         }
         return due;
     }

@@ -2,6 +2,7 @@ package io.windlass.features.hotel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.GoldenEvents;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HotelContractTest {
-    private final HotelFeature feature = new HotelFeature();
+    private final HotelFeature feature = new HotelFeature(PaymentSettings.none(), 0);
 
     @BeforeAll
     static void currenciesAreLent() {

@@ -29,7 +29,7 @@ final class House {
                     PaymentSettings.Stripe.NONE,
                     Optional.empty(),
                     TOKENS::incrementAndGet);
-    private static final HotelFeature HOTEL = new HotelFeature(PAYMENTS);
+    private static final HotelFeature HOTEL = new HotelFeature(PAYMENTS, 0);
     private static final WalletFeature WALLET = new WalletFeature();
     private static final Pattern MADE = Pattern.compile("\"reservation_id\":\"([^\"]+)\"");
 

@@ -9,6 +9,7 @@ import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.contract.Aged;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
@@ -35,6 +36,7 @@ public final class MoneyPartition {
     public final Hosted<Payments> payments;
     public final Hosted<?> wallet;
     private final Tables tables;
+    private final Aged aged;
     private final List<Event<?>> log = new ArrayList<>();
     private int committedCount;
     private long nowNanos = START_NANOS;
@@ -43,6 +45,7 @@ public final class MoneyPartition {
         var types = new ArrayList<>(WALLET.tables());
         types.addAll(feature.tables());
         tables = new Tables(types);
+        aged = new Aged(tables.ageing());
         wallet = new Hosted<>(WALLET);
         payments = new Hosted<>(feature);
         commit();
@@ -63,7 +66,14 @@ public final class MoneyPartition {
 
         /** Decides a command; the answer is made on demand. */
         public Supplier<Answer> submit(Command<S> command) {
-            Outcome<S> outcome = command.decide(decided, moment(log.size() + 1));
+            tables.ageing().decided().clear();
+            command.touch(decided);
+            command.touchBehind(decided);
+            aged.fetch(tables.ageing().decided());
+            Outcome<S> outcome =
+                    aged.read(
+                            tables.ageing().decided(),
+                            () -> feature.decide(command, decided, moment(log.size() + 1)));
             if (outcome instanceof Outcome.Answered<S> answered) {
                 return answered::answer;
             }
@@ -73,6 +83,20 @@ public final class MoneyPartition {
                 event.evolve(decided, moment(log.size()));
             }
             return () -> events.get(events.size() - 1).answer(decided, moment(log.size()));
+        }
+
+        /** Runs a reader of committed rows, also of those in files. */
+        public <T> T read(Supplier<T> reader) {
+            return aged.read(tables.ageing().committed(), () -> feature.read(committed, reader));
+        }
+
+        /** Runs assertions as {@link #read} runs a reader, so perhaps several times. */
+        void check(Runnable assertions) {
+            read(
+                    () -> {
+                        assertions.run();
+                        return true;
+                    });
         }
 
         SharedTable shared() {
@@ -112,8 +136,19 @@ public final class MoneyPartition {
     /** Lets time pass, decides the due commands, and returns the due requests to the outside. */
     List<Effect<Payments>> pass(long nanos) {
         nowNanos += nanos;
-        payments.feature.due(payments.committed, nowNanos).forEach(payments::submit);
-        return payments.feature.effects(payments.committed, nowNanos);
+        payments.read(() -> payments.feature.due(payments.committed, nowNanos))
+                .forEach(payments::submit);
+        return payments.read(
+                () ->
+                        payments.feature.effects(payments.committed, nowNanos).stream()
+                                .map(one -> new Effect<>(one.id(), one.call(), one.then()))
+                                .toList());
+    }
+
+    /** Moves the archive into files, and returns their number. */
+    int age() {
+        aged.age();
+        return aged.files();
     }
 
     public <P> Answer survey(Survey<P> survey) {

@@ -25,7 +25,7 @@ class PaymentContractTest {
     private static final String MET_ELSEWHERE =
             ".*(last_result|retry_at|webhook_url|dispute_id. DONE)";
 
-    private final PaymentFeature feature = new PaymentFeature(PaymentSettings.none());
+    private final PaymentFeature feature = new PaymentFeature(PaymentSettings.none(), 0);
 
     @BeforeAll
     static void currenciesAreLent() {

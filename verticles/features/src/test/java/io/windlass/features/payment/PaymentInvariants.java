@@ -18,6 +18,7 @@ import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.SettlementItem;
 import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.GroupIndex;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,9 +53,14 @@ final class PaymentInvariants {
 
     /** Holds once nothing is under way. */
     void checkAll() {
-        state.sandbox.forEach(this::countEntry);
-        state.payments.forEach(this::checkPayment);
-        state.payouts.forEach(this::checkPayout);
+        List.of(paidOrders, atSandbox.keySet(), owed.keySet(), unallocated.keySet())
+                .forEach(Set::clear);
+        all(state.sandboxByTime, 0).forEach(this::countEntry);
+        for (Payment.Status status : Payment.Status.values()) {
+            all(state.paymentsByStatus, Payments.statusGroup(0, status))
+                    .forEach(this::checkPayment);
+        }
+        all(state.payoutsByTenant, 0).forEach(this::checkPayout);
         state.sellers.forEach(this::checkSeller);
         long atSandboxAll = atSandbox.values().stream().mapToLong(Long::longValue).sum();
         assertEquals(
@@ -92,6 +98,10 @@ final class PaymentInvariants {
         checkLedger();
     }
 
+    private static <R> List<R> all(GroupIndex<R> index, long group) {
+        return index.between(group, 0, Long.MAX_VALUE, Integer.MAX_VALUE);
+    }
+
     /** Whether the failure of a charge was the first that the node heard of its outcome. */
     private boolean hasFailedUnseen(String intent) {
         return state.stripe
@@ -110,7 +120,13 @@ final class PaymentInvariants {
     void checkRelease(Payout.Id id, List<String> disputes) {
         Seller seller = state.seller(state.payouts.find(id).orElseThrow());
         assertTrue(
-                disputes.stream().allMatch(one -> state.disputes.contains(new Dispute.Id(0, one))),
+                node.payments.read(
+                        () ->
+                                disputes.stream()
+                                        .allMatch(
+                                                one ->
+                                                        state.disputes.contains(
+                                                                new Dispute.Id(0, one)))),
                 "a payout has missed a dispute");
         boolean isClaimed =
                 state.books.balance(seller.id(), Psp.STRIPE_TEST).claimedSequence()

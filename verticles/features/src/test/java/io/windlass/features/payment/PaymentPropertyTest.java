@@ -15,13 +15,13 @@ class PaymentPropertyTest {
     @ParameterizedTest
     @ValueSource(longs = {2_001_370, 2_003_632, 2_006_482, 2_007_460, 2_007_768})
     void theEntriesOfAChargeThatFailedUnseenAreBookedOnce(long seed) {
-        assertEquals(Optional.empty(), PaymentRun.of(seed).failure());
+        assertEquals(Optional.empty(), PaymentRun.of(seed, Integer.MAX_VALUE).failure());
     }
 
     /** The charge of a debit is listed before its payment intent is known, and the debit fails. */
     @Test
     void anEarlyEntryOfAFailedDebitFindsItsPayment() {
-        assertEquals(Optional.empty(), PaymentRun.of(1_000_474).failure());
+        assertEquals(Optional.empty(), PaymentRun.of(1_000_474, Integer.MAX_VALUE).failure());
     }
 
     @Seeds(20)

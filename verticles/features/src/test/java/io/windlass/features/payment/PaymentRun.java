@@ -42,7 +42,6 @@ import java.util.SplittableRandom;
  * Stripe's idempotency keys. {@link PaymentInvariants} then compares the money on all sides.
  */
 public final class PaymentRun {
-    private static final PaymentFeature FEATURE = Shop.newFeature(Shop.STRIPE, Optional.empty());
     private static final long SECOND = 1_000_000_000L;
     private static final long HOUR = 3_600 * SECOND;
     private static final int STEPS = 120;
@@ -51,7 +50,7 @@ public final class PaymentRun {
     private static final List<Happening> HAPPENINGS = List.of(Happening.values());
     private static final int ROUNDS_MAX = 150;
 
-    private final MoneyPartition node = new MoneyPartition(FEATURE);
+    private final MoneyPartition node;
     private final StripeModel stripe;
     private final PaymentInvariants invariants;
     private final Map<Payout.Id, List<String>> disputesBefore = new HashMap<>();
@@ -65,16 +64,21 @@ public final class PaymentRun {
     public record Summary(
             long digest, long nanos, int events, int kills, Optional<String> failure) {}
 
-    private PaymentRun(long seed) {
+    private PaymentRun(long seed, int kept) {
         random = new SplittableRandom(seed);
         isStripe = seed % 2 == 0;
+        node = new MoneyPartition(Shop.newFeature(Shop.STRIPE, Optional.empty(), kept));
         stripe = new StripeModel(random.split());
         invariants = new PaymentInvariants(node, stripe);
     }
 
-    /** Runs a seed. Even seeds use Stripe, odd ones the sandbox. */
+    /** Runs a seed. Even ones use Stripe, odd ones the sandbox; two in three archive at once. */
     public static Summary of(long seed) {
-        PaymentRun run = new PaymentRun(seed);
+        return of(seed, seed % 3 == 0 ? Integer.MAX_VALUE : 0);
+    }
+
+    static Summary of(long seed, int kept) {
+        PaymentRun run = new PaymentRun(seed, kept);
         Optional<String> failure = Optional.empty();
         try {
             run.play();
@@ -107,11 +111,14 @@ public final class PaymentRun {
             useProvider();
             useNetwork();
             runNode();
+            if (i % 40 == 39) {
+                node.age();
+            }
         }
 
         invariants.checkLedger();
         settle();
-        invariants.checkAll();
+        node.payments.check(invariants::checkAll);
     }
 
     /** Leaves money of the sandbox in the books, half of the time as format 2 did. */
@@ -158,7 +165,7 @@ public final class PaymentRun {
         int before = node.log().size();
         submit(new SellerCommand.RequestPayout(id, seller, amount, psp(), false));
         if (node.log().size() > before + 1) {
-            disputesBefore.put(id, invariants.disputesOfPaid());
+            disputesBefore.put(id, node.payments.read(invariants::disputesOfPaid));
         }
     }
 
@@ -221,9 +228,7 @@ public final class PaymentRun {
             return;
         }
         node.payments
-                .committed
-                .sessions
-                .find(id)
+                .read(() -> node.payments.committed.sessions.find(id))
                 .filter(session -> !session.url().isEmpty())
                 .ifPresent(session -> stripe.pay(session.sessionId(), node.nowNanos()));
     }
@@ -342,7 +347,12 @@ public final class PaymentRun {
     private void repeatStuck() {
         var found =
                 (Finding.Found<Payments>)
-                        new ListStuck(0).ask(node.payments.committed, node.committedMoment());
+                        node.payments.read(
+                                () ->
+                                        new ListStuck(0)
+                                                .ask(
+                                                        node.payments.committed,
+                                                        node.committedMoment()));
         var stuck = (ListStuck.Stuck) ((Answer.Accepted) found.answer()).document();
         stuck.payments()
                 .forEach(

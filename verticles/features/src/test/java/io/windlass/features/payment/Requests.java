@@ -179,7 +179,9 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
     }
 
     private Answer ask(Question<S> question) {
-        return ((Finding.Found<S>) question.ask(hosted.committed, partition.committedMoment()))
+        return ((Finding.Found<S>)
+                        hosted.read(
+                                () -> question.ask(hosted.committed, partition.committedMoment())))
                 .answer();
     }
 

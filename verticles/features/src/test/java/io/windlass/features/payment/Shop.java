@@ -13,6 +13,7 @@ import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.rule.Command;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -40,12 +41,16 @@ public final class Shop {
     }
 
     public Shop(Stripe stripe, Optional<LocalTime> nightly) {
-        node = new MoneyPartition(newFeature(stripe, nightly));
+        this(newFeature(stripe, nightly, RecordArchive.KEPT));
+    }
+
+    Shop(PaymentFeature feature) {
+        node = new MoneyPartition(feature);
         requests = new Requests<>(node, node.payments);
         seller("10");
     }
 
-    static PaymentFeature newFeature(Stripe stripe, Optional<LocalTime> nightly) {
+    static PaymentFeature newFeature(Stripe stripe, Optional<LocalTime> nightly, int kept) {
         return new PaymentFeature(
                 new PaymentSettings(
                         () -> "http://localhost:8080",
@@ -53,7 +58,8 @@ public final class Shop {
                         Set.of(),
                         stripe,
                         nightly,
-                        new AtomicLong()::incrementAndGet));
+                        new AtomicLong()::incrementAndGet),
+                kept);
     }
 
     private static Denomination dollar() {

@@ -31,7 +31,8 @@ public final class Archive implements Closeable {
     /**
      * Creates the archive in {@code logDirectory} without opening any file.
      *
-     * @param filterBytes the memory budget for a table's full filters; the rest move to disk
+     * @param filterBytes the memory budget for the full filters of all tables; the rest move to
+     *     disk
      */
     public Archive(Disk disk, String logDirectory, long filterBytes) {
         this.disk = disk;
@@ -124,6 +125,8 @@ public final class Archive implements Closeable {
                 name,
                 any ->
                         new ArchivedTable(
-                                disk, filter -> files.filter(name + "-" + filter), filterBytes));
+                                disk,
+                                filter -> files.filter(name + "-" + filter),
+                                () -> filterBytes / Math.max(1, tables.size())));
     }
 }

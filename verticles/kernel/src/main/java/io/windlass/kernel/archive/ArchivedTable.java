@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -17,17 +18,29 @@ import java.util.function.UnaryOperator;
  * </pre>
  */
 final class ArchivedTable {
+    /** A table with smaller files grows slowly, so it can afford to probe filters on disk. */
+    private static final int LARGE_FILE_ROWS = 1 << 16;
+
+    private static final long SMALL_BUDGET_BYTES = 256 << 10;
+
+    /** A byte for four rows holds a sixteenth of the filters, which keeps their number low. */
+    private static final int ROWS_FOR_BYTE = 4;
+
+    private final LongSupplier filterBytes;
     private final List<SealedFile> files = new ArrayList<>();
     private final FilterMemory memory;
     private final FilterChain timed;
     private final FilterChain others;
+    private long rowsInFiles;
+    private boolean hasLargeFiles;
 
     /**
      * @param filterPath maps the name of a spilled filter to its path
      * @param filterBytes how much memory full filters may take
      */
-    ArchivedTable(Disk disk, UnaryOperator<String> filterPath, long filterBytes) {
-        this.memory = new FilterMemory(filterBytes);
+    ArchivedTable(Disk disk, UnaryOperator<String> filterPath, LongSupplier filterBytes) {
+        this.memory = new FilterMemory(this::budget);
+        this.filterBytes = filterBytes;
         this.timed =
                 new FilterChain(
                         disk,
@@ -53,6 +66,7 @@ final class ArchivedTable {
     /** Runs one step of reserving filter capacity for the next file; true if more steps remain. */
     boolean prepare(SealedHeader next) throws IOException {
         int rows = next.holding().count();
+        hasLargeFiles = rows >= LARGE_FILE_ROWS;
         return timed.prepare(files.size(), rows, rows - next.others(), next.times())
                 || others.prepare(files.size(), rows, next.others(), IdTimes.ALL);
     }
@@ -76,8 +90,14 @@ final class ArchivedTable {
                 files.isEmpty()
                         || holding(files.get(files.size() - 1)).lastSequence()
                                 < holding(file).firstSequence(),
-                "an ageing table takes one row of an event");
+                "the rows of an event are in two files");
         files.add(file);
+        rowsInFiles += holding(file).count();
+    }
+
+    private long budget() {
+        long small = Math.max(SMALL_BUDGET_BYTES, rowsInFiles / ROWS_FOR_BYTE);
+        return Math.min(filterBytes.getAsLong(), hasLargeFiles ? Long.MAX_VALUE : small);
     }
 
     /** The filters for the partition's loop. */

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * The off-heap memory pool for the filters of one partition. Buffers are reused, because the JVM
@@ -23,7 +24,7 @@ final class FilterMemory {
     /** A filter is mapped as a whole, and a mapping must be smaller than 2 GiB. */
     private static final long FILTER_BYTES_MAX = 1L << 30;
 
-    private final long bytesMax;
+    private final LongSupplier bytesMax;
     private final ArrayDeque<ByteBuffer> spare = new ArrayDeque<>();
     private final List<ByteBuffer> handed = new ArrayList<>();
     private final List<ByteBuffer> leaving = new ArrayList<>();
@@ -36,18 +37,18 @@ final class FilterMemory {
     /**
      * @param bytesMax the budget for full filters; the newest filters stay in memory regardless
      */
-    FilterMemory(long bytesMax) {
+    FilterMemory(LongSupplier bytesMax) {
         this.bytesMax = bytesMax;
     }
 
     /** The maximum number of keys per filter. */
     long keysMax() {
-        return BlockedFilter.keys(Math.min(bytesMax / FILTERS, FILTER_BYTES_MAX));
+        return BlockedFilter.keys(Math.min(bytesMax.getAsLong() / FILTERS, FILTER_BYTES_MAX));
     }
 
     /** Whether full filters have to be spilled to disk. */
     boolean isShort() {
-        return inUse > bytesMax;
+        return inUse > bytesMax.getAsLong();
     }
 
     /** The memory that is held, in bytes. */

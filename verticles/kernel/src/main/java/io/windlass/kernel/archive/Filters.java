@@ -56,6 +56,16 @@ public final class Filters {
         }
     }
 
+    /** False only if no file has the key with this hash and time. */
+    public boolean mayHoldAny(long hash, long time) {
+        for (int filter = 0; filter < chain.length; filter++) {
+            if (mayHold(filter, hash)) {
+                return true;
+            }
+        }
+        return mayHoldTimed(hash, time);
+    }
+
     /** Prefetches the block that {@link #mayHold} reads. The result has no meaning. */
     public long near(int filter, long hash) {
         try {

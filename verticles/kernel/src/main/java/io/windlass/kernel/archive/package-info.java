@@ -31,10 +31,10 @@
  * <p><em>Filters</em> are blocked Bloom filters (Putze, Sanders, Singler: Cache-, Hash- and
  * Space-Efficient Bloom Filters, 2007): one block of 64 bytes for a key, four bytes for a row, at
  * most 1 false positive in 100,000. {@link io.windlass.kernel.archive.FilterChain} shows their
- * arrangement. The newest ones are in memory; when full ones take more than a quarter of the memory
- * for tables, the oldest moves into a mapped file, and every four on disk are merged. So the number
- * of filters to probe grows with the logarithm of the number of ids, and a match narrows the search
- * to the few files of one unmerged filter.
+ * arrangement. The newest ones are in memory; when full ones of all tables take more than a quarter
+ * of the memory for tables, the oldest moves into a mapped file, and every four on disk are merged.
+ * So the number of filters to probe grows with the logarithm of the number of ids, and a match
+ * narrows the search to the few files of one unmerged filter.
  *
  * <p><em>Times.</em> UUIDv7 and ULID values start with a timestamp. Each file records the narrow
  * time range of most of its ids. The filters of these ids are probed only for ids in that range,

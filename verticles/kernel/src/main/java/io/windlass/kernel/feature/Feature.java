@@ -6,12 +6,14 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.signal.Signals;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /**
  * A system built on the kernel: declares everything that partitions and protocol edges need to run
@@ -39,6 +41,24 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
 
     /** Its events, every version that was ever written. */
     List<MessageType<Event<S>>> events();
+
+    /**
+     * Decides one of its commands. A feature with a {@code RecordArchive} lets that do it.
+     *
+     * @throws io.windlass.kernel.table.RowNotFetchedException to be called again with further rows
+     */
+    default Outcome<S> decide(Command<S> command, S decided, Moment moment) {
+        return command.decide(decided, moment);
+    }
+
+    /**
+     * Runs a reader of its committed rows. A feature with a {@code RecordArchive} lets that do it.
+     *
+     * @throws io.windlass.kernel.table.RowNotFetchedException to be called again with further rows
+     */
+    default <T> T read(S committed, Supplier<T> reader) {
+        return reader.get();
+    }
 
     /** The oldest {@link io.windlass.kernel.format format} that has any of its events. */
     default int firstFormat() {

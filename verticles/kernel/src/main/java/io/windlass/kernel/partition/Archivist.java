@@ -80,6 +80,12 @@ final class Archivist {
         return filesDue > 0;
     }
 
+    /** Like {@link #makeFiles()}, after a frame with the time {@code nowNanos}. */
+    void makeFiles(long nowNanos) {
+        ageing.markEarly(nowNanos);
+        makeFiles();
+    }
+
     /** Makes a file if enough rows wait for one and none is being made. */
     void makeFiles() {
         ageing.mark(room.fileRows());
@@ -99,11 +105,21 @@ final class Archivist {
         }
     }
 
-    /** Evicts up to {@code rows} rows per table, which invalidates the declared keys. */
-    void leave(int rows) {
-        if (ageing.leave(room.isTight() ? 0 : limits.hot(), rows)) {
+    /**
+     * Evicts up to {@code rows} rows per table; true if any left, which invalidates the declared
+     * keys.
+     */
+    boolean leave(int rows) {
+        boolean hasMoved = ageing.leave(room.isTight() ? 0 : limits.hot(), rows);
+        if (hasMoved) {
             whenMoved.run();
         }
+        return hasMoved;
+    }
+
+    /** The number of files. A key that no file had stays absent from files until it changes. */
+    int files() {
+        return ageing.files();
     }
 
     /** Looks keys up in the files. */

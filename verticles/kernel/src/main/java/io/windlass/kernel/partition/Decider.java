@@ -206,9 +206,9 @@ final class Decider {
 
     /** Decides a command and writes its events; empty if they need the next frame. */
     private <S> Optional<Outcome<S>> write(WaitingCommand<S> waiting, Moment moment) {
-        Outcome<S> outcome = waiting.command().decide(waiting.hosted().decided(), moment);
-        if (!(outcome instanceof Outcome.Logged<S> logged)) {
-            return Optional.of(outcome);
+        Optional<Outcome<S>> outcome = fetching.decide(waiting, moment);
+        if (outcome.isEmpty() || !(outcome.get() instanceof Outcome.Logged<S> logged)) {
+            return outcome;
         }
         if (!logged.events().stream().allMatch(builder::takes)) {
             logged = new Outcome.Logged<>(logged.fallback());

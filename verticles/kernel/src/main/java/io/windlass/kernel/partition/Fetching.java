@@ -1,8 +1,13 @@
 package io.windlass.kernel.partition;
 
+import io.windlass.base.check.Invariant;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Naming;
 import io.windlass.kernel.table.PossiblyArchivedKey;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -76,11 +81,21 @@ final class Fetching {
         return false;
     }
 
+    /** Decides a command; empty if it has to be decided again once further rows are fetched. */
+    <S> Optional<Outcome<S>> decide(WaitingCommand<S> one, Moment moment) {
+        try {
+            Hosted<S> hosted = one.hosted();
+            return Optional.of(hosted.feature().decide(one.command(), hosted.decided(), moment));
+        } catch (RowNotFetchedException missing) {
+            Invariant.hold(!isReady(), "a decision lacks a row and has not declared it");
+            return Optional.empty();
+        }
+    }
+
     /** Evicts rows after a frame of {@code events} events that was not decided here. */
     void leave(int events) {
-        if (!waiting) {
+        if (!waiting && archivist.leave(events * 2 + LEAVING)) {
             fetched = false;
-            archivist.leave(events * 2 + LEAVING);
         }
     }
 

@@ -10,6 +10,8 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Naming;
 import io.windlass.kernel.table.PossiblyArchivedKey;
+import io.windlass.kernel.table.RowNotFetchedException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +73,9 @@ final class Inquiries {
         /** Whether it waits for the disk or an external engine, and so counts as an open lookup. */
         private boolean isWaiting;
 
+        /** The number of archive files when its last fetch began. */
+        private int files;
+
         private boolean isAnswered;
         private Optional<Patience> patience = Optional.empty();
 
@@ -91,20 +96,44 @@ final class Inquiries {
                 fetched.forEach(naming::answer);
                 question.need(hosted.committed());
                 List<PossiblyArchivedKey> doubts = naming.doubts();
+                if (!doubts.isEmpty()) {
+                    fetch(doubts, fetched);
+                    return;
+                }
+                Moment newest = now.get();
+                S state = hosted.committed();
+                take(hosted.feature().read(state, () -> question.ask(state, newest)), newest);
+            } catch (RowNotFetchedException missing) {
+                List<PossiblyArchivedKey> doubts = naming.doubts();
                 if (doubts.isEmpty()) {
-                    Moment newest = now.get();
-                    take(question.ask(hosted.committed(), newest), newest);
-                } else if (mayWait()) {
-                    archivist.fetch(doubts, this::fetched, this::diskFailed);
+                    fail(missing);
+                } else {
+                    fetch(doubts, fetched);
                 }
             } catch (RuntimeException | Error e) {
                 fail(e);
             }
         }
 
-        private void fetched(Map<PossiblyArchivedKey, Optional<long[]>> rows) {
-            goOn();
-            ask(rows);
+        /** Asks again with further rows. A key that no file had may be in a newer one. */
+        private void fetch(
+                List<PossiblyArchivedKey> doubts,
+                Map<PossiblyArchivedKey, Optional<long[]>> known) {
+            int searched = files;
+            files = archivist.files();
+            Archivist.Receiver again =
+                    rows -> {
+                        goOn();
+                        Map<PossiblyArchivedKey, Optional<long[]>> all = new HashMap<>(known);
+                        if (archivist.files() != searched) {
+                            all.values().removeIf(Optional::isEmpty);
+                        }
+                        all.putAll(rows);
+                        ask(all);
+                    };
+            if (mayWait()) {
+                archivist.fetch(doubts, again, this::diskFailed);
+            }
         }
 
         private void diskFailed(Throwable cause) {

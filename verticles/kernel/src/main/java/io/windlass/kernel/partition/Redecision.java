@@ -87,7 +87,7 @@ public final class Redecision {
             tables.ageing().decided().clear();
             command.touch(state);
             command.touchBehind(state);
-            Outcome<S> outcome = command.decide(state, moment);
+            Outcome<S> outcome = found.hosted().feature().decide(command, state, moment);
             Optional<String> other = difference(outcome, behind);
             other.ifPresent(now -> note(found, moment, now));
             return other.isEmpty() ? matching((Outcome.Logged<S>) outcome, behind) : 1;

@@ -79,7 +79,7 @@ final class Upkeep {
     /** Updates the housekeeping after a commit. */
     void committed(Consensus.Proposal frame) {
         schedule.committed(frame);
-        archivist.makeFiles();
+        archivist.makeFiles(frame.timeNanos());
         measure();
         compare(frame);
     }

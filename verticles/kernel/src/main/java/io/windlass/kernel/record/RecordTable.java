@@ -3,6 +3,7 @@ package io.windlass.kernel.record;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Key;
@@ -178,6 +179,17 @@ public final class RecordTable<K, R> implements RowType<long[]> {
             component.kind().put(component.of(record), writer);
         }
         return target;
+    }
+
+    /** Writes a row as messages have it. */
+    void encode(R record, Sink sink) {
+        row.write(record, sink);
+    }
+
+    /** Reads what {@link #encode} wrote. */
+    @SuppressWarnings("unchecked")
+    R decode(Source source) {
+        return (R) row.read(source, Integer.MAX_VALUE);
     }
 
     /** Removes the texts of a row from the byte store. */

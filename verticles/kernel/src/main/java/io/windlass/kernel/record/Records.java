@@ -1,9 +1,14 @@
 package io.windlass.kernel.record;
 
+import io.windlass.base.check.Invariant;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowFollower;
 import io.windlass.kernel.table.Rows;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
@@ -20,6 +25,12 @@ public final class Records<K, R> {
     private final Rows<long[]> rows;
     private final ByteStore texts;
 
+    /** Each loads the archived bundle that may have the row with a key. */
+    private final List<Consumer<K>> loaders = new ArrayList<>();
+
+    /** The rows of the bundles that the present reader has loaded. */
+    private final Map<Key, R> loaded = new HashMap<>();
+
     Records(RecordTable<K, R> table, Rows<long[]> rows, ByteStore texts) {
         this.table = table;
         this.rows = rows;
@@ -28,17 +39,28 @@ public final class Records<K, R> {
 
     /** The row with a key. */
     public Optional<R> find(K key) {
-        return rows.find(table.key(key)).map(words -> table.record(words, texts::get));
+        Key found = table.key(key);
+        Optional<R> row = inMemory(found);
+        return row.isPresent() ? row : archived(key, found);
     }
 
     /** Whether there is a row with a key. */
     public boolean contains(K key) {
+        Key found = table.key(key);
+        return rows.contains(found) || archived(key, found).isPresent();
+    }
+
+    /** Whether there is a row with a key, and it is not in a {@link RecordArchive}. */
+    public boolean isInMemory(K key) {
         return rows.contains(table.key(key));
     }
 
     /** Inserts a row or replaces the one with its key. Called by events only. */
     public void put(R row) {
         Key key = table.key(table.keyOf(row));
+        if (!loaders.isEmpty() && !rows.contains(key)) {
+            load(table.keyOf(row));
+        }
         Optional<long[]> before = table.hasText() ? rows.find(key) : Optional.empty();
         rows.put(table.words(row, key, before, texts));
     }
@@ -46,18 +68,25 @@ public final class Records<K, R> {
     /** Removes the row with {@code key}, which must exist. Called by events only. */
     public void remove(K key) {
         Key found = table.key(key);
+        if (!loaders.isEmpty() && !rows.contains(found)) {
+            // Only a rehearsal meets archived rows.
+            load(key);
+            Invariant.hold(loaded.remove(found) != null, "a row is missing");
+            return;
+        }
+        loaded.remove(found);
         if (table.hasText()) {
             table.removeTexts(rows.find(found).orElseThrow(), texts);
         }
         rows.remove(found);
     }
 
-    /** The number of rows. */
+    /** The number of rows in memory. */
     public long count() {
         return rows.count();
     }
 
-    /** Every committed row. For views that rebuild themselves. */
+    /** Every committed row in memory. For views that rebuild themselves. */
     public void forEach(Consumer<R> reader) {
         rows.forEach(words -> reader.accept(table.record(words, texts::get)));
     }
@@ -90,6 +119,42 @@ public final class Records<K, R> {
             words[i] = rows.wordAt(row, i);
         }
         return table.record(words, texts::get);
+    }
+
+    Optional<R> inMemory(Key key) {
+        return rows.find(key).map(words -> table.record(words, texts::get));
+    }
+
+    private Optional<R> archived(K key, Key found) {
+        load(key);
+        return Optional.ofNullable(loaded.get(found));
+    }
+
+    private void load(K key) {
+        for (Consumer<K> loader : loaders) {
+            loader.accept(key);
+        }
+    }
+
+    void addLoader(Consumer<K> loader) {
+        loaders.add(loader);
+    }
+
+    /** Shows an archived row to the present reader. */
+    void lend(R row) {
+        loaded.put(table.key(table.keyOf(row)), row);
+    }
+
+    void forgetLoaded() {
+        loaded.clear();
+    }
+
+    RecordTable<K, R> table() {
+        return table;
+    }
+
+    Rows<long[]> rows() {
+        return rows;
     }
 
     /** Throws if these are decided rows, which have no views. */

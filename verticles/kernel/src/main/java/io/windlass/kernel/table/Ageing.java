@@ -47,6 +47,16 @@ public final class Ageing {
         tables.values().forEach(table -> table.mark(rows));
     }
 
+    /**
+     * Marks the boundary of a small file in each table that is {@link RowType#isCold cold} or grows
+     * slowly. The rows of such a file leave memory as soon as it is durable.
+     *
+     * @param nowNanos the time of the newest event
+     */
+    public void markEarly(long nowNanos) {
+        tables.values().forEach(table -> table.markEarly(nowNanos));
+    }
+
     /** The rows for the next file to write. */
     public Optional<RowsToSeal> due() {
         return tables.values().stream().map(AgeingTable::due).flatMap(Optional::stream).findFirst();
@@ -94,6 +104,11 @@ public final class Ageing {
         List<SealedFileInfo> all = new ArrayList<>();
         tables.values().forEach(table -> all.addAll(table.holdings()));
         return all;
+    }
+
+    /** The number of files of all tables. */
+    public int files() {
+        return tables.values().stream().mapToInt(table -> table.holdings().size()).sum();
     }
 
     /** The number of files of a table. */

@@ -3,9 +3,11 @@ package io.windlass.kernel.table;
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.archive.Filters;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -21,6 +23,7 @@ final class AgeingRows<R> implements Rows<R> {
     private final Rows<R> inMemory;
     private final Named named = new Named();
     private final Map<Key, Optional<long[]>> fetched = new HashMap<>();
+    private final Set<Key> missed = new LinkedHashSet<>();
     private Filters filters = Filters.NONE;
 
     AgeingRows(RowType<R> type, Rows<R> inMemory) {
@@ -32,6 +35,20 @@ final class AgeingRows<R> implements Rows<R> {
     public Optional<R> find(Key key) {
         Optional<R> found = inMemory.find(key);
         return found.isPresent() ? found : findArchived(key).map(row -> type.read(row, 0));
+    }
+
+    @Override
+    public Optional<R> lookUp(Key key) {
+        Optional<R> found = inMemory.find(key);
+        if (found.isPresent() || !filters.mayHoldAny(hash(key), key.time(type.timeWord()))) {
+            return found;
+        }
+        Optional<long[]> row = fetched.get(key);
+        if (row == null) {
+            missed.add(key);
+            throw new RowNotFetchedException();
+        }
+        return row.map(words -> type.read(words, 0));
     }
 
     @Override
@@ -105,6 +122,10 @@ final class AgeingRows<R> implements Rows<R> {
 
     /** Adds the declared keys that may be in files, are not in memory and were not fetched yet. */
     void addDoubts(List<PossiblyArchivedKey> doubts) {
+        for (Key key : missed) {
+            doubts.add(new PossiblyArchivedKey(name(), hash(key), key.time(type.timeWord()), key));
+        }
+        missed.clear();
         named.settle(
                 filters,
                 number -> {
@@ -123,6 +144,7 @@ final class AgeingRows<R> implements Rows<R> {
     /** Clears the declared keys. */
     void clearNames() {
         named.clear();
+        missed.clear();
     }
 
     /** Clears the fetched rows. */

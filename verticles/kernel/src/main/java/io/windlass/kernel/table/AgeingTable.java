@@ -20,6 +20,20 @@ import java.util.Optional;
  * </pre>
  */
 final class AgeingTable<R> implements Table<R> {
+    /** The words of an id, the row for which the limits of files are stated. */
+    private static final int ID_WORDS = 6;
+
+    /** An early file has at least this size, and this share of all rows, so files stay few. */
+    private static final int EARLY_BYTES = 256 << 10;
+
+    private static final int EARLY_SHARE = 128;
+
+    /** At less than 10,000 rows a second, a file answers the few retries fast enough. */
+    private static final long SLOW_NANOS_PER_ROW = 100_000;
+
+    /** The newest rows that stay in memory although an early file has them. */
+    private static final int EARLY_KEPT = 256;
+
     private final RowType<R> type;
     private final AppendedTable<R> rows;
     private final AgeingRows<R> committed;
@@ -30,6 +44,12 @@ final class AgeingTable<R> implements Table<R> {
     private Optional<FrozenTable> due = Optional.empty();
     private long inFiles;
     private long marked;
+
+    /** The rows up to the end of the newest early file. */
+    private long early;
+
+    /** The time at which the rows behind the last boundary began; 0 if it is unknown. */
+    private long markedNanos;
 
     /**
      * The planned end of a file.
@@ -119,10 +139,30 @@ final class AgeingTable<R> implements Table<R> {
 
     /** Marks a file boundary if at least {@code count} rows were added since the last one. */
     void mark(int count) {
-        if (committed.count() - marked >= count) {
-            marked = committed.count();
-            marks.add(new Mark(marked, digest()));
+        long fitting = (long) count * ID_WORDS / Math.max(ID_WORDS, type.words());
+        if (committed.count() - marked >= Math.max(1, fitting)) {
+            mark();
         }
+    }
+
+    /** See {@link Ageing#markEarly}. */
+    void markEarly(long nowNanos) {
+        long added = committed.count() - marked;
+        if (added == 0 || markedNanos == 0) {
+            markedNanos = nowNanos;
+        }
+        boolean isEnough =
+                added * type.words() * Long.BYTES >= EARLY_BYTES && added >= marked / EARLY_SHARE;
+        if (isEnough && (type.isCold() || nowNanos - markedNanos > added * SLOW_NANOS_PER_ROW)) {
+            mark();
+            early = marked;
+        }
+    }
+
+    private void mark() {
+        marked = committed.count();
+        markedNanos = 0;
+        marks.add(new Mark(marked, digest()));
     }
 
     /** The rows of the next file if its end is marked. */
@@ -153,12 +193,16 @@ final class AgeingTable<R> implements Table<R> {
     }
 
     /**
-     * Evicts up to {@code most} archived rows, keeping the {@code newest}; returns whether any were
-     * evicted.
+     * Evicts the rows of early files, and up to {@code most} other archived rows that are not among
+     * the {@code newest}; returns whether any were evicted.
      */
     boolean leave(long newest, int most) {
         long end = Math.min(inFiles, committed.count() - newest);
-        long leaving = Math.min(most, end - rows.left());
+        long cold =
+                Math.min(
+                        type.isCold() ? inFiles : Math.min(inFiles, early),
+                        committed.count() - EARLY_KEPT);
+        long leaving = Math.max(Math.min(most, end - rows.left()), cold - rows.left());
         if (leaving <= 0) {
             return false;
         }
@@ -187,6 +231,8 @@ final class AgeingTable<R> implements Table<R> {
         inFiles = held.stream().mapToLong(SealedFileInfo::count).sum();
         marks.clear();
         marked = inFiles;
+        early = 0;
+        markedNanos = 0;
         rows.begin(inFiles, held.stream().mapToLong(SealedFileInfo::digest).sum());
         know(known);
     }

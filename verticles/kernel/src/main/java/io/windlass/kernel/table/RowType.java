@@ -43,8 +43,8 @@ public interface RowType<R> {
      * For an <em>ageing</em> table, the index of the word that holds the sequence of the inserting
      * event; otherwise 0.
      *
-     * <p>An ageing table is append-only and gets at most one row per event. Its oldest rows are
-     * evicted to files, so a key must be declared with {@link Rows#need} before it is looked up.
+     * <p>An ageing table is append-only. Its oldest rows are evicted to files, so a key must be
+     * declared with {@link Rows#need} before it is looked up.
      */
     default int sequenceWord() {
         return 0;
@@ -57,6 +57,11 @@ public interface RowType<R> {
      */
     default int timeWord() {
         return -1;
+    }
+
+    /** For an ageing table, whether even its new rows are seldom read, and so leave early. */
+    default boolean isCold() {
+        return false;
     }
 
     /** Whether the oldest rows are evicted to files. */

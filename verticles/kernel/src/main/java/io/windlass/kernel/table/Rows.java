@@ -14,6 +14,15 @@ public interface Rows<R> {
     /** The row with this key. */
     Optional<R> find(Key key);
 
+    /**
+     * Like {@link #find}, for a key of an ageing table that could not be declared ahead.
+     *
+     * @throws RowNotFetchedException if the row may be in a file; the key is then declared
+     */
+    default Optional<R> lookUp(Key key) {
+        return find(key);
+    }
+
     /** Whether there is a row with this key. */
     default boolean contains(Key key) {
         return find(key).isPresent();

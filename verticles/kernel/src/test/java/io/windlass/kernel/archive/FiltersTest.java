@@ -37,7 +37,7 @@ class FiltersTest {
     }
 
     private static BlockedFilter full() {
-        FilterMemory memory = new FilterMemory(1L << 40);
+        FilterMemory memory = new FilterMemory(() -> 1L << 40);
         BlockedFilter filter = new BlockedFilter(KEYS);
         for (int piece = 0; piece < PIECES; piece++) {
             assertTrue(filter.makePiece(memory::take));

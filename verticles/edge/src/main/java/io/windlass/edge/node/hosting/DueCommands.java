@@ -22,18 +22,20 @@ record DueCommands(List<Feature<?>> features, Clock clock) {
     /** Submits all due commands; called periodically while this node leads. */
     void submit(Partition partition) {
         features.forEach(feature -> submit(feature, partition));
-        partition.tick();
     }
 
+    /** The answer comes later if the feature reads archived rows. */
     private <S> void submit(Feature<S> feature, Partition partition) {
         List<Command<S>> due = new ArrayList<>();
         partition.ask(
                 feature,
                 (rows, now) -> {
-                    due.addAll(feature.due(rows, clock.epochNanos()));
+                    due.addAll(feature.read(rows, () -> feature.due(rows, clock.epochNanos())));
                     return new Finding.Found<>(NOTHING);
                 },
-                done -> {});
-        due.forEach(command -> partition.submit(feature, command, done -> {}));
+                done -> {
+                    due.forEach(command -> partition.submit(feature, command, reply -> {}));
+                    partition.tick();
+                });
     }
 }

@@ -9,6 +9,7 @@ import io.windlass.kernel.partition.Watch;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Watcher;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -161,11 +162,14 @@ public final class Watches {
 
         private void look(S rows) {
             try {
-                List<Document> news = watcher.news(rows);
+                List<Document> news =
+                        hasRoom ? feature.read(rows, () -> watcher.news(rows)) : List.of();
                 if (!news.isEmpty()) {
                     hasRoom = false;
                     onNews.accept(news);
                 }
+            } catch (RowNotFetchedException missing) {
+                throw missing;
             } catch (RuntimeException | Error exception) {
                 InternalErrors.ROUTING.add(exception);
                 hasEnded = true;

@@ -6,6 +6,7 @@ import io.windlass.kernel.effect.OutboundCall;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -76,6 +77,9 @@ final class EffectRun<S> {
         OutboundCall call;
         try {
             call = effect.call();
+        } catch (RowNotFetchedException missing) {
+            inFlight.remove(effect.id());
+            return;
         } catch (RuntimeException | Error bug) {
             InternalErrors.EFFECT.add(bug);
             end(effect);

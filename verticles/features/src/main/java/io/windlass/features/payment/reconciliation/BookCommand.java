@@ -32,6 +32,12 @@ public sealed interface BookCommand extends PaymentCommand {
             List<Mismatch> kept,
             @Since(2) String psp)
             implements BookCommand {
+
+        @Override
+        public boolean isOpening() {
+            return true;
+        }
+
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             return Outcome.logged(new BookEvent.Reconciled(this));

@@ -95,15 +95,10 @@ public final class BookPages {
 
     private static Page.Reading<Payments> settlements(PageRequest request) {
         int tenant = request.tenant();
-        Read<Verb.Inquiry<Payments>> inquiry =
+        Read<SandboxDay> inquiry =
                 known(request.parameters().keySet(), List.of(DATE, ERRORS))
                         .then(any -> day(request))
-                        .then(
-                                day ->
-                                        Read.good(
-                                                Home.ask(
-                                                        tenant,
-                                                        new BookQuestion.SandboxDay(tenant, day))));
+                        .then(day -> Read.good(new SandboxDay(tenant, day)));
         boolean hasMistakes = request.parameters().getOrDefault(ERRORS, "").equals("true");
         return new Page.Reading<>(
                 new Verb.Ask<>(

@@ -5,7 +5,6 @@ import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Reconciliation;
 import io.windlass.features.payment.state.SettlementItem;
-import io.windlass.features.payment.state.UtcDay;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
@@ -21,16 +20,6 @@ import java.util.stream.LongStream;
 
 /** Questions about settlements and reconciliations. */
 public sealed interface BookQuestion extends Question<Payments> {
-    /** Asks for the sandbox's charges and refunds of a day. */
-    record SandboxDay(int tenant, UtcDay day) implements BookQuestion {
-        @Override
-        public Finding<Payments> ask(Payments committed, Moment now) {
-            return Finding.found(
-                    day.entries(committed.sandboxByTime, tenant).map(Entries::new),
-                    PaymentRejection.DAY_TOO_LARGE);
-        }
-    }
-
     /** The entries of a day. */
     record Entries(List<SettlementItem> entries) implements Document {
         @Override
@@ -53,10 +42,16 @@ public sealed interface BookQuestion extends Question<Payments> {
         }
 
         private List<Mismatch> all(Payments committed, int count) {
-            return LongStream.rangeClosed(1, count)
-                    .mapToObj(number -> new Mismatch.Id(tenant, reconciliationId, number))
-                    .map(id -> committed.reconciliations.mismatches.find(id).orElseThrow())
-                    .toList();
+            return committed
+                    .archive()
+                    .readEach(
+                            LongStream.rangeClosed(1, count)
+                                    .mapToObj(
+                                            number ->
+                                                    new Mismatch.Id(
+                                                            tenant, reconciliationId, number))
+                                    .toList(),
+                            id -> committed.reconciliations.mismatches.find(id).orElseThrow());
         }
     }
 

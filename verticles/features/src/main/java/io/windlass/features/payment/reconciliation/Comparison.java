@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Compares entries of the provider with the committed book, in short steps on the partition's loop.
@@ -112,6 +113,13 @@ final class Comparison {
      * Judges up to {@code count} entries that have waited for the last line; false if none is left.
      */
     boolean judge(Payments committed, int count) {
+        fetch(
+                committed,
+                Stream.concat(
+                                doubtful.values().stream().map(tally -> tally.entry),
+                                failed.values().stream())
+                        .limit(count)
+                        .toList());
         for (int i = 0; i < count && !(doubtful.isEmpty() && failed.isEmpty()); i++) {
             if (doubtful.isEmpty()) {
                 SettlementItem theirs = failed.remove(failed.keySet().iterator().next());
@@ -126,6 +134,7 @@ final class Comparison {
 
     /** Reports those of our entries that no line has named. Call it after {@link #judge}. */
     void findMissing(Payments committed, List<SettlementItem> book) {
+        fetch(committed, book.stream().filter(ours -> !seen.contains(ours.id())).toList());
         for (SettlementItem ours : book) {
             if (!seen.contains(ours.id())) {
                 BookEntry entry = ours(committed, ours);
@@ -140,6 +149,20 @@ final class Comparison {
                 }
             }
         }
+    }
+
+    private void fetch(Payments committed, List<SettlementItem> entries) {
+        committed
+                .archive()
+                .readEach(entries, entry -> fetch(committed, entry.kind(), entry.reference()));
+    }
+
+    /**
+     * Reads all that the judgment of an entry reads, so that a step is repeated before it begins.
+     */
+    BookEntry fetch(Payments committed, SettlementItem.Kind kind, String reference) {
+        committed.ours.contains(SettlementItem.Id.of(tenant, kind, reference));
+        return BookEntry.of(committed, tenant, kind, reference, isStripe);
     }
 
     boolean isStripe() {

@@ -2,6 +2,7 @@ package io.windlass.features.payment.reconciliation;
 
 import io.windlass.features.payment.state.Accounts;
 import io.windlass.features.payment.state.Correction;
+import io.windlass.features.payment.state.FinishedRows;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentStanding;
@@ -65,6 +66,7 @@ final class ExpectedBalances {
         PayoutStanding.ROWS.forEach(cut, all::keep);
         Payment.ROWS.forEach(cut, all::addPayment);
         Payout.ROWS.forEach(cut, all::addPayout);
+        FinishedRows.ArchivedBalance.ROWS.forEach(cut, all::addArchived);
         ProviderTotal.ROWS.forEach(cut, total -> all.add(Position.of(total)));
         Correction.ROWS.forEach(cut, all::addCorrection);
         PendingTransfer.ROWS.forEach(cut, all::addPosting);
@@ -122,6 +124,12 @@ final class ExpectedBalances {
                             payouts.getOrDefault(
                                     payout.id(), PayoutStanding.of(payout.id(), plain, false)),
                             sellers.get(payout.sellerId())));
+        }
+    }
+
+    private void addArchived(FinishedRows.ArchivedBalance archived) {
+        if (archived.id().tenant() == tenant) {
+            add(archived.id().account(), archived.balance(), 0, 0);
         }
     }
 

@@ -40,6 +40,12 @@ public sealed interface RunCommand extends PaymentCommand {
     /** Starts the nightly run of a day, once. Sent by the node. */
     @Message(value = 0x071A, format = 2)
     record StartNight(int tenant, UtcDay day) implements RunCommand {
+
+        @Override
+        public boolean isOpening() {
+            return true;
+        }
+
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             boolean isCovered =

@@ -192,6 +192,11 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
 
     private Answer compare(Payments committed, Comparison comparison) {
         List<Denomination> used = committed.currencies(request.tenant());
+        committed
+                .archive()
+                .readEach(
+                        lines.stream().limit(STEP).toList(),
+                        line -> comparison.fetch(committed, line.kind(), line.reference()));
         for (int i = 0; i < STEP && !lines.isEmpty(); i++) {
             SettlementColumns.Line line = lines.remove();
             Optional<Denomination> money = money(line, committed, used);

@@ -1,6 +1,5 @@
 package io.windlass.features.payment.rules;
 
-import io.windlass.features.payment.state.GroupIndex;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentStanding;
 import io.windlass.features.payment.state.PaymentView;
@@ -8,6 +7,7 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.UtcDay;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.GroupIndex;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;

@@ -1,6 +1,5 @@
 package io.windlass.features.payment.rules;
 
-import io.windlass.features.payment.state.GroupIndex;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.answer.Answer;
@@ -9,6 +8,7 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.GroupIndex;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,9 +56,13 @@ public final class ListWalk<R, T> implements Verb.Gathering<Payments>, Question<
 
     private void walk(Payments committed, int count) {
         List<R> next = next(listing.range(committed), count);
+        committed.archive().requireFetched();
+        List<List<T>> all =
+                committed.archive().readEach(next, row -> listing.items(committed, row));
         hasMore |= next.size() == count;
-        for (R row : next) {
-            List<T> shown = listing.items(committed, row);
+        for (int i = 0; i < next.size(); i++) {
+            R row = next.get(i);
+            List<T> shown = all.get(i);
             if (!shown.isEmpty() && rows.size() == listing.limit()) {
                 isFull = true;
                 return;

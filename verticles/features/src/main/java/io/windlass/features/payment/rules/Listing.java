@@ -1,9 +1,9 @@
 package io.windlass.features.payment.rules;
 
-import io.windlass.features.payment.state.GroupIndex;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.GroupIndex;
 import io.windlass.kernel.record.Property;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

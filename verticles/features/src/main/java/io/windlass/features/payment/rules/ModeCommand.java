@@ -66,6 +66,12 @@ public sealed interface ModeCommand extends PaymentCommand {
     @Message(value = 0x0721, format = 3)
     record PutStripeAccount(StripeAccount account, boolean keepsWebhookSecret)
             implements ModeCommand {
+
+        @Override
+        public boolean isOpening() {
+            return true;
+        }
+
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Optional<StripeAccount> before = state.stripe.accounts.find(account.tenant());

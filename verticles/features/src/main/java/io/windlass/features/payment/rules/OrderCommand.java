@@ -20,6 +20,12 @@ import java.util.Optional;
 
 /** Commands that other features send over channels. */
 public sealed interface OrderCommand extends PaymentCommand, ChannelCommand<Payments> {
+
+    @Override
+    default boolean isFreeing() {
+        return true;
+    }
+
     /** Opens a payment, and adds its seller unless there is one. */
     @Message(value = 0x0714, format = 2)
     record OrderPayment(Arrival arrival, PaymentOrder order) implements OrderCommand {

@@ -58,7 +58,12 @@ public final class PaymentWatcher implements Watcher<Payments> {
 
     @Override
     public List<Document> news(Payments committed) {
+        if (told.isPresent() && !committed.payments.isInMemory(id)) {
+            // An archived payment comes back into memory before it changes.
+            return List.of();
+        }
         Payment payment = committed.payments.find(id).orElseThrow();
+        committed.archive().requireFetched();
         String refunded =
                 payment.money().format(committed.books.standing(payment).refunded(payment));
         News now = new News("payment", id, payment.status(), refunded);

@@ -20,6 +20,12 @@ public sealed interface RiskCommand extends PaymentCommand {
     /** Replaces the risk rules of a tenant. */
     @Message(value = 0x0716, format = 2)
     record PutRiskRules(RiskRules rules) implements RiskCommand {
+
+        @Override
+        public boolean isOpening() {
+            return true;
+        }
+
         /** Checks the limits: one with a misspelt currency would let every payment pass. */
         public static Read<PutRiskRules> of(RiskRules rules, Request request) {
             for (int i = 0; i < rules.amountLimits().size(); i++) {

@@ -90,6 +90,11 @@ public sealed interface SellerCommand extends PaymentCommand {
                                 + " send the same request again");
 
         @Override
+        public boolean isOpening() {
+            return true;
+        }
+
+        @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Psp psp = psp(state);
             Optional<Seller> seller = state.sellers.find(new Seller.Id(id.tenant(), sellerId));
@@ -128,6 +133,12 @@ public sealed interface SellerCommand extends PaymentCommand {
     @Message(value = 0x0709, version = 2, format = 2)
     record PayOut(Payout.Id id, String sellerId, String amount, @Since(2) boolean isStripe)
             implements SellerCommand {
+
+        @Override
+        public boolean isOpening() {
+            return true;
+        }
+
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             if (state.books.isOpen(id.tenant())) {

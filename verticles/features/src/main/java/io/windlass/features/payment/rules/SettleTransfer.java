@@ -16,6 +16,11 @@ public record SettleTransfer(Arrival arrival, TransferOutcome outcome)
         implements PaymentCommand, ChannelCommand<Payments> {
 
     @Override
+    public boolean isFreeing() {
+        return true;
+    }
+
+    @Override
     public Outcome<Payments> decideNext(Payments state, Moment moment) {
         return Outcome.logged(new TransferSettled(this));
     }

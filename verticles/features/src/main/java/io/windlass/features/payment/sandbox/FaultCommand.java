@@ -53,6 +53,12 @@ public sealed interface FaultCommand extends PaymentCommand {
                             defaultValue = "false")
                     boolean webhookLost)
             implements FaultCommand {
+
+        @Override
+        public boolean isOpening() {
+            return true;
+        }
+
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Optional<Payment> payment = state.payments.find(id);

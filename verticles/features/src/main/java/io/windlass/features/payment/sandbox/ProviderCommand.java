@@ -23,6 +23,13 @@ public sealed interface ProviderCommand extends PaymentCommand {
     /** A buyer has sent the form of the sandbox's page. */
     @Message(value = 0x0704, format = 2)
     record UseCard(String token, Card card) implements ProviderCommand {
+
+        /** A declined card can be tried without end. */
+        @Override
+        public boolean isFreeing() {
+            return card != Card.DECLINED;
+        }
+
         public Optional<Payment> payment(Payments state) {
             return state.pages.find(token).flatMap(page -> state.payments.find(page.payment()));
         }
@@ -56,6 +63,12 @@ public sealed interface ProviderCommand extends PaymentCommand {
     @Message(value = 0x070F, format = 2)
     record PayForTest(Payment.Id id, @Property(value = "The card.", example = "pays") Card card)
             implements ProviderCommand {
+
+        @Override
+        public boolean isFreeing() {
+            return card != Card.DECLINED;
+        }
+
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Optional<Payment> payment = state.payments.find(id);
@@ -132,6 +145,13 @@ public sealed interface ProviderCommand extends PaymentCommand {
             @Property(value = "The reason.", example = "the provider is back", max = 200)
                     String reason)
             implements ProviderCommand {
+
+        /** It can be repeated without end. */
+        @Override
+        public boolean isFreeing() {
+            return false;
+        }
+
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Optional<Payment> payment = state.payments.find(id);

@@ -67,7 +67,10 @@ public final class Books {
     public void open(int tenant, Psp psp) {
         if (lacks(tenant, psp)) {
             boolean isSorted =
-                    !psp.isStripe() || (state.payments.count() == 0 && totals.count() == 0);
+                    !psp.isStripe()
+                            || (state.payments.count() == 0
+                                    && state.archive().isEmpty()
+                                    && totals.count() == 0);
             tenants.put(
                     new TenantBooks(
                             tenant,

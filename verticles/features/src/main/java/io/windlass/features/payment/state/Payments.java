@@ -7,6 +7,10 @@ import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.ChannelTables;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.ArchiveState;
+import io.windlass.kernel.record.ArchiveTables;
+import io.windlass.kernel.record.GroupIndex;
+import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
@@ -19,11 +23,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The payments of one partition. */
-public final class Payments implements ChannelState {
+public final class Payments implements ChannelState, ArchiveState {
     /** The upper byte of the message numbers. */
     public static final int SYSTEM = 0x07;
 
     public static final ChannelTables CHANNELS = new ChannelTables("payment", SYSTEM, 2);
+    public static final ArchiveTables ARCHIVE = new ArchiveTables("payment", SYSTEM);
 
     public static final List<RowType<?>> TABLES =
             Stream.<List<? extends RowType<?>>>of(
@@ -52,6 +57,7 @@ public final class Payments implements ChannelState {
                                     Correction.ROWS,
                                     Reconciliations.LastNight.ROWS),
                             CHANNELS.all(),
+                            ARCHIVE.all(),
                             Books.TABLES,
                             Ledger.TABLES,
                             StripeTables.TABLES,
@@ -59,7 +65,8 @@ public final class Payments implements ChannelState {
                                     PaymentDetails.ROWS,
                                     Dispute.ROWS,
                                     SandboxCharge.ROWS,
-                                    Adjustments.Adjustment.ROWS))
+                                    Adjustments.Adjustment.ROWS,
+                                    FinishedRows.ArchivedBalance.ROWS))
                     .<RowType<?>>flatMap(List::stream)
                     .toList();
 
@@ -103,6 +110,7 @@ public final class Payments implements ChannelState {
     public final SortedRecords<Dispute> disputesByTime;
     public final SortedRecords<SandboxCharge> sandboxChargesByTime;
 
+    private final RecordArchive archive;
     private final Channels channels;
     private final PaymentSettings settings;
 
@@ -112,7 +120,10 @@ public final class Payments implements ChannelState {
                 RecordTable.of("payment-pages", String.class, Page.class);
     }
 
-    public Payments(TableSource source, PaymentSettings settings) {
+    /** The state; about {@code kept} finished rows of each kind stay in memory. */
+    public Payments(TableSource tables, PaymentSettings settings, int kept) {
+        this.archive = ARCHIVE.in(tables);
+        TableSource source = archive.tables();
         this.settings = settings;
         this.sellers = Seller.ROWS.in(source);
         this.payments = Payment.ROWS.in(source);
@@ -135,10 +146,7 @@ public final class Payments implements ChannelState {
         this.sessionsByTime = sessions.sortedBy(one -> one.retry().nextNanos());
         this.refundingByTime = refunding.sortedBy(one -> one.retry().nextNanos());
         this.lookUps =
-                new GroupIndex<>(
-                        payments,
-                        one -> one.retry().isOver() ? GroupIndex.NONE : 0,
-                        one -> one.retry().nextNanos());
+                new GroupIndex<>(payments, Payments::lookUpGroup, one -> one.retry().nextNanos());
         this.paymentsByStatus =
                 new GroupIndex<>(
                         payments,
@@ -166,6 +174,12 @@ public final class Payments implements ChannelState {
                 new GroupIndex<>(ours, Payments::refundGroup, SettlementItem::timeNanos);
         this.disputesByTime = disputes.sortedBy(one -> one.retry().nextNanos());
         this.sandboxChargesByTime = sandboxCharges.sortedBy(SandboxCharge::dueNanos);
+        new FinishedRows(this).declare(kept);
+    }
+
+    @Override
+    public RecordArchive archive() {
+        return archive;
     }
 
     @Override
@@ -311,6 +325,10 @@ public final class Payments implements ChannelState {
     /** The group of {@link #paymentsByStatus}. */
     public static long statusGroup(int tenant, Payment.Status status) {
         return (long) tenant << Byte.SIZE | status.code();
+    }
+
+    private static long lookUpGroup(Payment payment) {
+        return payment.retry().isOver() ? GroupIndex.NONE : 0;
     }
 
     private static long refundGroup(SettlementItem entry) {

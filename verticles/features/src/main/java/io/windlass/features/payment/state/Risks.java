@@ -14,7 +14,7 @@ public final class Risks {
     public final Records<Integer, RiskRules> rules;
     public final Records<Payment.Id, RiskReview> reviews;
     public final SortedRecords<RiskReview> reviewsByTime;
-    private final Records<BuyerId, Velocity> velocities;
+    final Records<BuyerId, Velocity> velocities;
 
     /** Names a buyer. */
     record BuyerId(int tenant, String buyer) {}

@@ -16,6 +16,10 @@ public record Sorting(Payments state, Moment moment) {
     private static final int WEIGHT_MAX = 24_000;
 
     private static final int ORDER_WEIGHT = 24;
+
+    /** An archived payment comes back in the frame of its step. */
+    private static final int ARCHIVED_WEIGHT = WEIGHT_MAX / 64;
+
     private static final String MOVED = "moved to the accounts of its provider";
 
     /** The rows that one step moves, and the place where the next one begins. */
@@ -70,6 +74,7 @@ public record Sorting(Payments state, Moment moment) {
                     weight +=
                             payment.id().paymentId().length()
                                     + ORDER_WEIGHT * payment.orders().size();
+                    weight += committed.payments.isInMemory(payment.id()) ? 0 : ARCHIVED_WEIGHT;
                     ids.add(payment.id().paymentId());
                 }
             }

@@ -24,7 +24,7 @@ public final class StripeTables {
     public final Records<StripeFeed.Id, StripeFeed> feeds;
     public final SortedRecords<StripeFeed> feedsByTime;
     final Records<BalanceEntry.Id, BalanceEntry.Booked> entries;
-    private final Records<BalanceEntry.Id, Intent> intents;
+    final Records<BalanceEntry.Id, Intent> intents;
     private final Set<Integer> tenantsWithSessions = new HashSet<>();
     private final Payments state;
 

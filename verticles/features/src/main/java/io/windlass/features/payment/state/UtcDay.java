@@ -3,7 +3,6 @@ package io.windlass.features.payment.state;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.FieldType;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Optional;
 
 /** A day of settlement, counted from 1970. */
@@ -13,9 +12,6 @@ public record UtcDay(long number) {
                     FieldType.INVALID_FIELD,
                     "date",
                     "date must be a day like 2027-01-31, from 1970 to 2261");
-
-    /** The most entries of a day that one request reads. */
-    static final int ENTRIES_MAX = 100_000;
 
     private static final long NANOS = 86_400_000_000_000L;
 
@@ -40,11 +36,5 @@ public record UtcDay(long number) {
 
     public long lastNanos() {
         return firstNanos() + NANOS - 1;
-    }
-
-    /** A tenant's entries of this day; empty if there are more than {@link #ENTRIES_MAX}. */
-    public Optional<List<SettlementItem>> entries(GroupIndex<SettlementItem> book, int tenant) {
-        return Optional.of(book.between(tenant, firstNanos(), lastNanos(), ENTRIES_MAX + 1))
-                .filter(all -> all.size() <= ENTRIES_MAX);
     }
 }

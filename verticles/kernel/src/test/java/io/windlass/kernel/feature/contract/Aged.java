@@ -7,12 +7,14 @@ import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.kernel.table.Ageing;
 import io.windlass.kernel.table.Naming;
 import io.windlass.kernel.table.PossiblyArchivedKey;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Evicts nearly all rows of ageing tables from memory, and fetches those that a command names. */
-final class Aged {
+public final class Aged {
     private static final int NEWEST = 2;
     private static final int IN_FILE = 3;
 
@@ -20,12 +22,13 @@ final class Aged {
     private final Archive archive =
             new Archive(new SimulatedDisk(() -> 0), "partitions/1", 1L << 40);
 
-    Aged(Ageing ageing) {
+    /** Begins without files. */
+    public Aged(Ageing ageing) {
         this.ageing = ageing;
     }
 
     /** Writes the files that are due, which invalidates all rows fetched earlier. */
-    void age() {
+    public void age() {
         ageing.mark(IN_FILE);
         try {
             Optional<RowsToSeal> due = ageing.due();
@@ -41,10 +44,12 @@ final class Aged {
             throw new UncheckedIOException(e);
         }
         ageing.leave(NEWEST, Integer.MAX_VALUE);
+        ageing.decided().clear();
+        ageing.committed().clear();
     }
 
     /** The number of files. */
-    int files() {
+    public int files() {
         return ageing.holdings().size();
     }
 
@@ -52,6 +57,22 @@ final class Aged {
     void fetch(Naming naming, Runnable names) {
         naming.clear();
         names.run();
+        fetch(naming);
+    }
+
+    /** Repeats a reader of decided or committed rows until it lacks none. */
+    public <T> T read(Naming naming, Supplier<T> reader) {
+        while (true) {
+            try {
+                return reader.get();
+            } catch (RowNotFetchedException missing) {
+                fetch(naming);
+            }
+        }
+    }
+
+    /** Fetches the rows that are declared. */
+    public void fetch(Naming naming) {
         for (PossiblyArchivedKey doubt : naming.doubts()) {
             try {
                 Optional<long[]> row =

@@ -26,6 +26,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A test leader: it decides ahead of the commit through the pending layer, keeps the log as bytes,
@@ -126,10 +127,8 @@ public final class LiveRun<S> {
         messages.roundTrip(command);
         replayed = false;
         long digest = tables.digest();
-        Moment moment = next();
-        fetch(command);
-        Outcome<S> outcome = command.decide(readOnly, moment);
-        Outcome<S> again = command.decide(readOnly, moment);
+        Outcome<S> outcome = decide(command);
+        Outcome<S> again = decide(command);
         assertEquals(digest, tables.digest(), "decide has changed committed rows");
         if (outcome instanceof Outcome.Logged<S> logged) {
             assertEquals(outcome, again, "decide says another thing the second time");
@@ -184,8 +183,7 @@ public final class LiveRun<S> {
 
     /** The outcome that a command would have now. */
     String preview(Command<S> command) {
-        fetch(command);
-        Outcome<S> outcome = command.decide(readOnly, next());
+        Outcome<S> outcome = decide(command);
         if (outcome instanceof Outcome.Logged<S> logged) {
             Event<S> last = logged.events().get(logged.events().size() - 1);
             String answer = JsonText.of(last.answer(readOnly, next()));
@@ -208,7 +206,7 @@ public final class LiveRun<S> {
                         ? new Moment(partition, 0, FIRST_NANOS)
                         : log.get(committedCount - 1).moment();
         aged.fetch(tables.ageing().committed(), () -> question.need(committed));
-        Finding<S> finding = question.ask(committed, now);
+        Finding<S> finding = read(() -> question.ask(committed, now));
         while (finding instanceof Finding.Logged<S> || finding instanceof Finding.Traced<S>) {
             finding = new ReadLog<>(this, now).read(finding, committed);
         }
@@ -273,7 +271,7 @@ public final class LiveRun<S> {
     /** Advances time, then submits what is due here, at external services and in the neighbour. */
     public void pass(long nanos) {
         time += nanos;
-        Abroad.commands(feature, committed, time, log.size()).forEach(this::submit);
+        read(() -> Abroad.commands(feature, committed, time, log.size())).forEach(this::submit);
         for (Errand<S> errand : feature.errands(committed)) {
             neighbour = neighbour.or(() -> Optional.of(new LiveRun<>(feature)));
             neighbour.get().submit(errand.command());
@@ -334,13 +332,19 @@ public final class LiveRun<S> {
         return aged.files();
     }
 
-    private void fetch(Command<S> command) {
+    private Outcome<S> decide(Command<S> command) {
         aged.fetch(
                 tables.ageing().decided(),
                 () -> {
                     command.touch(readOnly);
                     command.touchBehind(readOnly);
                 });
+        return aged.read(
+                tables.ageing().decided(), () -> feature.decide(command, readOnly, next()));
+    }
+
+    private <T> T read(Supplier<T> reader) {
+        return aged.read(tables.ageing().committed(), () -> feature.read(committed, reader));
     }
 
     private Moment next() {
@@ -354,9 +358,7 @@ public final class LiveRun<S> {
         for (int i = 0; i < events.size(); i++) {
             Event<S> event = events.get(i);
             if (i == decidedAgain) {
-                Command<S> cause = event.cause(readOnly);
-                fetch(cause);
-                Outcome<S> again = cause.decide(readOnly, next());
+                Outcome<S> again = decide(event.cause(readOnly));
                 decidedAgain += Causes.check(again, events.subList(i, events.size()));
             }
             Moment moment = next();

@@ -46,6 +46,11 @@ record ReadOnly(TableSource source) implements TableSource {
         }
 
         @Override
+        public Optional<R> lookUp(Key key) {
+            return rows.lookUp(key);
+        }
+
+        @Override
         public void put(R row) {
             throw new AssertionError("a reader puts a row");
         }

@@ -49,7 +49,7 @@ final class WatchContract {
         List<Document> news = new ArrayList<>();
         live.ask(
                 (rows, now) -> {
-                    news.addAll(watcher.news(rows));
+                    news.addAll(live.feature().read(rows, () -> watcher.news(rows)));
                     return new Finding.Found<>(Answer.done(out -> {}));
                 });
         return news;

@@ -1,12 +1,13 @@
-package io.windlass.features.payment.state;
+package io.windlass.kernel.record;
 
-import io.windlass.kernel.record.RecordFollower;
-import io.windlass.kernel.record.Records;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * An index of committed rows in groups, such as tenants, each sorted by a number. Used on the
@@ -16,7 +17,7 @@ import java.util.function.ToLongFunction;
  */
 public final class GroupIndex<R> implements RecordFollower<R> {
     /** The group of rows that the index leaves out. */
-    static final long NONE = Long.MIN_VALUE;
+    public static final long NONE = ArchivedIndex.NONE;
 
     private static final int ENTRY_BYTES = 72;
 
@@ -24,6 +25,7 @@ public final class GroupIndex<R> implements RecordFollower<R> {
     private final ToLongFunction<R> groupOf;
     private final ToLongFunction<R> orderOf;
     private final TreeSet<Slot> slots = new TreeSet<>();
+    private Optional<ArchivedIndex<R>> archived = Optional.empty();
 
     private record Slot(long group, long order, int row) implements Comparable<Slot> {
         @Override
@@ -37,11 +39,17 @@ public final class GroupIndex<R> implements RecordFollower<R> {
         }
     }
 
-    GroupIndex(Records<?, R> records, ToLongFunction<R> groupOf, ToLongFunction<R> orderOf) {
+    /** An index of the rows in memory. */
+    public GroupIndex(Records<?, R> records, ToLongFunction<R> groupOf, ToLongFunction<R> orderOf) {
         this.records = records;
         this.groupOf = groupOf;
         this.orderOf = orderOf;
         records.follow(this);
+    }
+
+    /** Extends the index to the rows in {@code archive}; see {@link RecordArchive#index}. */
+    public void extendTo(RecordArchive archive) {
+        archived = Optional.of(archive.index(records, groupOf, orderOf));
     }
 
     /** The first {@code limit} rows of a group from {@code from} to {@code to}, both included. */
@@ -53,7 +61,11 @@ public final class GroupIndex<R> implements RecordFollower<R> {
             }
             rows.add(records.at(slot.row));
         }
-        return rows;
+        archived.ifPresent(
+                index ->
+                        rows.addAll(
+                                index.rows(new ArchivedIndex.Span(group, from, to, false), limit)));
+        return rows.stream().sorted(Comparator.comparingLong(orderOf)).limit(limit).toList();
     }
 
     /** The last {@code limit} rows of a group up to {@code to}, and all that tie with them. */
@@ -67,17 +79,26 @@ public final class GroupIndex<R> implements RecordFollower<R> {
             rows.add(records.at(slot.row));
             last = slot.order;
         }
+        ArchivedIndex.Span span = new ArchivedIndex.Span(group, Long.MIN_VALUE, to, true);
+        archived.ifPresent(index -> rows.addAll(index.rows(span, limit)));
+        rows.sort(Comparator.comparingLong(orderOf).reversed());
+        long lowest = rows.size() > limit ? orderOf(rows.get(limit - 1)) : Long.MIN_VALUE;
+        rows.removeIf(row -> orderOf(row) < lowest);
         return rows;
     }
 
     /**
      * The number of the {@code count}th row from {@code from} on; the highest one if it is missing.
+     * It may be lower if archived rows have changed.
      */
     public long end(long group, long from, int count) {
-        return range(group, from, Long.MAX_VALUE).stream()
+        ArchivedIndex.Span span = new ArchivedIndex.Span(group, from, Long.MAX_VALUE, false);
+        return Stream.concat(
+                        range(group, from, Long.MAX_VALUE).stream().limit(count).map(Slot::order),
+                        archived.stream().flatMap(index -> index.orders(span, count).stream()))
+                .sorted()
                 .skip(count - 1L)
                 .findFirst()
-                .map(Slot::order)
                 .orElse(Long.MAX_VALUE);
     }
 
@@ -86,7 +107,7 @@ public final class GroupIndex<R> implements RecordFollower<R> {
         return orderOf.applyAsLong(row);
     }
 
-    /** One row for each pair of group and number. */
+    /** One row in memory for each pair of group and number. */
     public List<R> distinct() {
         List<R> rows = new ArrayList<>();
         Slot slot = slots.higher(new Slot(NONE, 0, 0));

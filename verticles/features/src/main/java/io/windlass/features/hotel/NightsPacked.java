@@ -1,0 +1,25 @@
+package io.windlass.features.hotel;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
+
+/** Single nights moved into blocks, where all later events write theirs. */
+@Message(value = 0x068F, format = 3)
+record NightsPacked(PackNights cause) implements HotelEvent {
+    @Override
+    public void evolve(Hotels state, Moment moment) {
+        state.nights.pack(cause.ids());
+    }
+
+    @Override
+    public Answer answer(Hotels state, Moment moment) {
+        return Answer.done(out -> {});
+    }
+
+    @Override
+    public Command<Hotels> cause(Hotels state) {
+        return cause;
+    }
+}

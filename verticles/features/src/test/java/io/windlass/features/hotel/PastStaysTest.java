@@ -1,0 +1,128 @@
+package io.windlass.features.hotel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.kernel.feature.contract.Seeds;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class PastStaysTest {
+    private static final String HOTEL = "/v1/hotels/{hotel_id}/";
+
+    private final House house = House.with(5, "20000.00", "ann");
+
+    private void rate(String from, String to, String rate) {
+        Map<String, String> change =
+                Map.of("room_type", "double", "from", from, "to", to, "rate", rate);
+        house.hotel("POST " + HOTEL + "inventory", "hotel_id", "h1", "changes", List.of(change));
+    }
+
+    private List<String> desk(String date) {
+        return List.of(
+                house.hotel("GET " + HOTEL + "reservations", "hotel_id", "h1", "date", date),
+                house.hotel("GET " + HOTEL + "arrivals", "hotel_id", "h1", "date", date),
+                house.hotel(
+                        "GET " + HOTEL + "availability",
+                        "hotel_id",
+                        "h1",
+                        "from",
+                        date,
+                        "to",
+                        "2027-04-10"));
+    }
+
+    private void passAYear() {
+        house.called().pass(Duration.ofDays(365));
+        house.called().pass(Duration.ofMinutes(2));
+    }
+
+    @Test
+    void pastNightsAndStaysLeaveMemoryAndReadAsBefore() {
+        rate("2027-02-01", "2027-05-01", "120.00");
+        String first = house.draft("2027-02-01", "2027-04-30");
+        house.pay(first, "ann");
+        house.pay(house.draft("2027-03-01", "2027-03-02"), "ann");
+        house.pay(house.draft("2027-02-26", "2027-03-02"), "ann");
+        house.cancel(house.draft("2027-03-01", "2027-03-04"));
+        List<String> days =
+                List.of("2027-01-31", "2027-02-01", "2027-02-26", "2027-03-01", "2027-03-02");
+        List<List<String>> before = days.stream().map(this::desk).toList();
+        String shown = house.show(first);
+
+        passAYear();
+
+        assertEquals(0, house.committed().reservations.count());
+        assertEquals(0, house.committed().nights.blocks.count());
+        assertEquals(before, days.stream().map(this::desk).toList());
+        assertTrue(before.get(3).get(0).contains(first), before::toString);
+        assertEquals(shown, house.show(first));
+    }
+
+    @Test
+    void anArchivedStayIsNotPaidAgainAndCanBeCancelled() {
+        String id = house.draft("2027-03-01", "2027-03-03");
+        house.pay(id, "ann");
+        passAYear();
+
+        assertTrue(house.pay(id, "ann").contains("PAID"));
+        assertEquals("19800.00", house.balance("ann"));
+        assertTrue(house.cancel(id).contains("CANCELLED"));
+        passAYear();
+        assertTrue(house.show(id).contains("CANCELLED"));
+        assertFalse(desk("2027-03-01").get(2).contains("\"rooms_left\":4"));
+    }
+
+    @Test
+    void nightsOfFormatTwoMoveIntoBlocksUnchanged() {
+        house.pay(house.draft("2027-03-01", "2027-04-05"), "ann");
+        assertEquals(List.of(), house.committed().nights.unpacked());
+        rate("2027-03-01", "2027-03-03", "90.00");
+        assertEquals(33, house.committed().nights.unpacked().size());
+        List<String> before = desk("2027-02-27");
+
+        house.called().pass(Duration.ofSeconds(1));
+
+        assertEquals(List.of(), house.committed().nights.unpacked());
+        assertEquals(before, desk("2027-02-27"));
+    }
+
+    @Seeds(3)
+    void aBlockKeepsEveryValueOfEachNight(long seed) {
+        Random random = new Random(seed);
+        NightBlock block = NightBlock.usual(new NightBlock.Id(1, random.nextInt(3) - 1));
+        Map<Night.Id, Night> model = new HashMap<>();
+        for (int i = 0; i < 200; i++) {
+            LocalDate date = block.id().end().minusDays(1L + random.nextInt(32));
+            Night night =
+                    new Night(
+                            new Night.Id(1, date),
+                            (int) edge(random, 2_000_000),
+                            new Night.Terms(
+                                    Optional.of(edge(random, OwnerCommand.RATE_MAX))
+                                            .filter(any -> random.nextBoolean()),
+                                    Optional.of((int) edge(random, 1_000_000))
+                                            .filter(any -> random.nextBoolean()),
+                                    1 + (int) edge(random, Stay.NIGHTS_MAX - 1),
+                                    random.nextBoolean(),
+                                    random.nextBoolean(),
+                                    random.nextBoolean()));
+            model.put(night.id(), night);
+            block = block.with(List.of(night));
+            for (Night known : model.values()) {
+                assertEquals(known, block.night(known.id()));
+            }
+        }
+    }
+
+    private static long edge(Random random, long max) {
+        return List.of(0L, max, random.nextLong(max)).get(random.nextInt(3));
+    }
+}

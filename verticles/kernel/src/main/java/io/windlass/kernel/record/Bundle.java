@@ -1,0 +1,70 @@
+package io.windlass.kernel.record;
+
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The rows that leave memory together: name | generation u32 | (member u8 | row)s.
+ *
+ * @param generation the number of times that it was archived before
+ * @param parts the main row first
+ */
+record Bundle(BundleName name, int generation, List<Part<?, ?>> parts) {
+    /**
+     * A row with its table.
+     *
+     * @param member the number of the table within its {@link BundleKind}
+     */
+    record Part<K, R>(int member, Records<K, R> records, R row) {
+        private static <K, R> Part<K, R> read(int member, Records<K, R> records, Source source) {
+            return new Part<>(member, records, records.table().decode(source));
+        }
+
+        private void write(Sink sink) {
+            records.table().encode(row, sink.u8(member));
+        }
+
+        void put() {
+            records.put(row);
+        }
+
+        void remove() {
+            records.remove(records.table().keyOf(row));
+        }
+
+        void lend() {
+            records.lend(row);
+        }
+    }
+
+    static Bundle of(Blob blob, List<BundleKind<?, ?>> kinds) {
+        Source source = blob.source();
+        BundleName name = BundleName.read(source);
+        int generation = source.u32();
+        List<Part<?, ?>> parts = new ArrayList<>();
+        while (source.remaining() > 0) {
+            int member = source.u8();
+            parts.add(Part.read(member, kinds.get(name.kind()).records(member), source));
+        }
+        return new Bundle(name, generation, parts);
+    }
+
+    Blob blob() {
+        Sink sink = new Sink(512);
+        name.write(sink);
+        sink.u32(generation);
+        parts.forEach(part -> part.write(sink));
+        return new Blob(sink.toBytes());
+    }
+
+    /** Its rows of one table. */
+    @SuppressWarnings("unchecked")
+    <R> List<R> rows(Records<?, R> records) {
+        return parts.stream()
+                .filter(part -> part.records.equals(records))
+                .map(part -> (R) part.row)
+                .toList();
+    }
+}
