@@ -28,7 +28,8 @@ import picocli.CommandLine.Command;
             SamplesCommand.class,
             SearchCommand.class,
             PaymentsCommand.class,
-            RoomsCommand.class
+            RoomsCommand.class,
+            NightsCommand.class
         })
 public final class Bench implements Runnable {
     private Bench() {}

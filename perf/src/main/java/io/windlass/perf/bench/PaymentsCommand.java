@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code scripts/bench payments}. */
 @Command(
@@ -36,21 +37,77 @@ final class PaymentsCommand implements Callable<Integer> {
     private static final String BALANCE = "/v1/accounts/payments:pending:bench/balance";
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(120);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** The ledger catches up after this many, so that unfinished payments do not pile up. */
+    private static final int PAYMENTS_AT_ONCE = 2_000;
 
     @Mixin private LoadOptions load;
     @Mixin private TargetOption target;
 
+    @Option(
+            names = "--memory-after",
+            paramLabel = "N",
+            description = "instead of a rate: the tables after N payments, against after a tenth")
+    private int memoryAfter;
+
     @Override
     public Integer call() {
-        return target.measure(this::measure);
+        return target.measure(memoryAfter > 0 ? this::memory : this::measure);
     }
 
-    private Figures measure(Vertx vertx, Subject subject) {
+    private Figures memory(Vertx vertx, Subject subject) {
+        addSeller(subject);
+        try (Load line = Load.connect(vertx, subject.address(), load.connections, load.inFlight)) {
+            long start = System.nanoTime();
+            long first = tableBytesAfter(line, subject, memoryAfter / 10);
+            long last = tableBytesAfter(line, subject, memoryAfter - memoryAfter / 10);
+            Figures figures =
+                    new Figures()
+                            .number("payments", booked(subject))
+                            .number("seconds", (System.nanoTime() - start) / 1e9)
+                            .number("table_bytes_after_a_tenth", first)
+                            .number("ratio", (double) last / first);
+            subject.cpuSeconds().ifPresent(cpu -> figures.number("server_cpu_s", cpu));
+            subject.addMemoryTo(figures);
+            return figures;
+        }
+    }
+
+    private static long tableBytesAfter(Load line, Subject subject, int payments) {
+        long before = booked(subject);
+        for (int left = payments; left > 0; left -= PAYMENTS_AT_ONCE) {
+            int count = Math.min(left, PAYMENTS_AT_ONCE);
+            if (line.all(new Buyers(count)).accepted() != count) {
+                throw new BenchException("the node has refused payments");
+            }
+            before += count;
+            awaitBooked(subject, before);
+        }
+        LockSupport.parkNanos(REST_NANOS);
+        return subject.tableBytes();
+    }
+
+    private static void awaitBooked(Subject subject, long count) {
+        long end = System.nanoTime() + PATIENCE_NANOS;
+        while (booked(subject) < count) {
+            if (System.nanoTime() - end > 0) {
+                throw new BenchException("the ledger lacks payments that were paid");
+            }
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+    }
+
+    private static void addSeller(Subject subject) {
         new Asker()
                 .accepted(
                         "PUT",
                         List.of(URI.create("http://" + subject.address() + "/v1/sellers/bench")),
                         "{\"name\":\"Bench\",\"currency\":\"USD\"}");
+    }
+
+    private Figures measure(Vertx vertx, Subject subject) {
+        addSeller(subject);
         try (Load line = Load.connect(vertx, subject.address(), load.connections, load.inFlight)) {
             long before = booked(subject);
             do {
@@ -67,16 +124,10 @@ final class PaymentsCommand implements Callable<Integer> {
         long start = System.nanoTime();
         Tally tally =
                 line.run(
-                        new Buyers(),
+                        new Buyers(Long.MAX_VALUE),
                         RequestRate.of(load.rate, 1),
                         TimeUnit.SECONDS.toNanos(seconds));
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (booked(subject) - before < tally.accepted()) {
-            if (System.nanoTime() - end > 0) {
-                throw new BenchException("the ledger lacks payments that were paid");
-            }
-            LockSupport.parkNanos(PAUSE_NANOS);
-        }
+        awaitBooked(subject, before + tally.accepted());
         double elapsed = (System.nanoTime() - start) / 1e9;
         Figures figures =
                 new Figures()
@@ -111,11 +162,16 @@ final class PaymentsCommand implements Callable<Integer> {
 
         private final String prefix = System.currentTimeMillis() + "-";
         private final ArrayDeque<String> unpaid = new ArrayDeque<>();
+        private final long count;
         private long opened;
+
+        Buyers(long count) {
+            this.count = count;
+        }
 
         @Override
         public boolean hasNext() {
-            return true;
+            return opened < count || !unpaid.isEmpty();
         }
 
         @Override

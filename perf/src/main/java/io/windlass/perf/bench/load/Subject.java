@@ -97,6 +97,11 @@ public final class Subject implements AutoCloseable {
         return process(Processes::cpuSeconds);
     }
 
+    /** The memory of the node's tables, in bytes. */
+    public long tableBytes() {
+        return info().getJsonObject("usage").getLong("table_bytes");
+    }
+
     /** Adds the node's memory use and its limit. */
     public void addMemoryTo(Figures figures) {
         JsonObject info = info();
