@@ -49,7 +49,9 @@ final class WireErrors {
     /** Like {@link #of(Answer)}, but with the errors that clients expect of a group coordinator. */
     static Errors ofGroup(Answer answer) {
         Errors error = of(answer);
-        return error == Errors.NOT_LEADER_OR_FOLLOWER ? Errors.COORDINATOR_NOT_AVAILABLE : error;
+        return error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.KAFKA_STORAGE_ERROR
+                ? Errors.COORDINATOR_NOT_AVAILABLE
+                : error;
     }
 
     /** Maps to retriable errors where nothing was executed or the outcome is unknown. */

@@ -37,9 +37,11 @@ import io.windlass.features.queue.topics.Delivered;
 import io.windlass.features.queue.topics.ForgetProducers;
 import io.windlass.features.queue.topics.ForgetSentIds;
 import io.windlass.features.queue.topics.NumberProducer;
+import io.windlass.features.queue.topics.OrphansRemoved;
 import io.windlass.features.queue.topics.ProducerNumbered;
 import io.windlass.features.queue.topics.ProducersForgotten;
 import io.windlass.features.queue.topics.PutTopic;
+import io.windlass.features.queue.topics.RemoveOrphans;
 import io.windlass.features.queue.topics.RemoveTopic;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.features.queue.topics.Sent;
@@ -90,7 +92,8 @@ public final class QueueFeature implements Feature<Topics> {
                     Acknowledge.class,
                     Bury.class,
                     Redrive.class,
-                    ForgetLetters.class);
+                    ForgetLetters.class,
+                    RemoveOrphans.class);
     private static final List<MessageType<Event<Topics>>> EVENTS =
             MessageTypes.of(
                     TopicPut.class,
@@ -112,7 +115,8 @@ public final class QueueFeature implements Feature<Topics> {
                     Acknowledged.class,
                     Buried.class,
                     Redriven.class,
-                    LettersForgotten.class);
+                    LettersForgotten.class,
+                    OrphansRemoved.class);
 
     private final List<Endpoint<Topics>> endpoints;
 

@@ -15,6 +15,7 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.Deliver;
 import io.windlass.features.queue.topics.ForgetProducers;
 import io.windlass.features.queue.topics.ForgetSentIds;
+import io.windlass.features.queue.topics.RemoveOrphans;
 import io.windlass.features.queue.topics.Trim;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ final class QueueTimers {
         commands.messages();
         commands.groups();
         commands.deadLetters();
+        committed.orphans.next().map(RemoveOrphans::new).ifPresent(commands.due::add);
         return commands.due;
     }
 

@@ -5,6 +5,7 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.time.Duration;
 import java.util.Arrays;
@@ -87,6 +88,25 @@ public final class Shop {
     /** The oldest event that the log has to keep. */
     public long needed() {
         return new Topics(queue.live().tables().committed()).neededSince();
+    }
+
+    /** Whether a command would be admitted although the tables are full. */
+    public boolean admits(Command<Topics> command, boolean hasReserve) {
+        return command.isFreeing(state(), hasReserve);
+    }
+
+    /** The number of rows in all tables. */
+    public long rows() {
+        long[] rows = {0};
+        queue.live().tables().count((table, count) -> rows[0] += count);
+        return rows[0];
+    }
+
+    /** Runs the scheduled commands a number of times, as a leader does four times a second. */
+    public void tick(int times) {
+        for (int i = 0; i < times; i++) {
+            queue.pass(Duration.ofMillis(250));
+        }
     }
 
     public Topics state() {

@@ -121,7 +121,7 @@ public final class Partition implements Consensus.Listener {
         long now = world.clock().monotonicNanos();
         WaitingCommand<S> one =
                 new WaitingCommand<>(hosts.of(feature), command, callbacks.safe(onReply), now);
-        takeIn(one, upkeep.room().refusal(feature, command));
+        takeIn(one, upkeep.room().refusal(one, phase != Phase.RECOVERING));
     }
 
     /**

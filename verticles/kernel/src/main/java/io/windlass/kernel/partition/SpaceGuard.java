@@ -33,6 +33,7 @@ final class SpaceGuard {
     private final PartitionObserver observer;
     private Headroom headroom;
     private long tableBytes;
+    private long lastingBytes;
 
     SpaceGuard(Limits limits, TenantShares shares, PartitionObserver observer) {
         this.limits = limits.state();
@@ -50,7 +51,7 @@ final class SpaceGuard {
      */
     void measure(Tables tables, boolean sealing) {
         tableBytes = tables.memoryBytes();
-        long lastingBytes = tableBytes - tables.ageing().memoryBytes();
+        lastingBytes = tableBytes - tables.ageing().memoryBytes();
         observer.memory(tableBytes);
         tables.count(observer::rows);
         shares.measured(lastingBytes);
@@ -95,11 +96,40 @@ final class SpaceGuard {
         return (int) Math.min(limits.ids().sealed(), Math.max(FILE_ROWS_MIN, fitting));
     }
 
-    /** The reason why a command cannot be admitted, empty if it can. */
-    Optional<String> refusal(Feature<?> feature, Command<?> command) {
-        return command.isFreeing() && headroom.hasLogRoom()
-                ? Optional.empty()
-                : refusal(feature.priority(), command.isOpening(), command::chargedTenant);
+    /**
+     * The reason why a command cannot be admitted, empty if it can.
+     *
+     * @param hasRows whether the rows may be read
+     */
+    Optional<String> refusal(WaitingCommand<?> one, boolean hasRows) {
+        Command<?> command = one.command();
+        Optional<String> why =
+                refusal(
+                        one.hosted().feature().priority(),
+                        command.isOpening(),
+                        command::chargedTenant);
+        return why.filter(
+                any ->
+                        !headroom.hasLogRoom()
+                                || !(hasRows
+                                        ? one.isFreeing(hasReserve(command))
+                                        : command.isFreeing()));
+    }
+
+    /**
+     * Freeing commands may add rows up to a quarter beyond the limit, and beyond their tenant's
+     * share.
+     */
+    private boolean hasReserve(Command<?> command) {
+        OptionalInt tenant = shares.exist() ? command.chargedTenant() : OptionalInt.empty();
+        return isWithinReserve(lastingBytes, limits.tableBytes())
+                && tenant.stream()
+                        .mapToObj(pool::ofTenant)
+                        .allMatch(share -> isWithinReserve(share.used(), share.limit()));
+    }
+
+    private static boolean isWithinReserve(long bytes, long limit) {
+        return bytes - limit < limit / 4;
     }
 
     /** The reason why packed commands cannot be admitted, empty if they can. */

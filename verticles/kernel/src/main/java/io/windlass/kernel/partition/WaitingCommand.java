@@ -46,4 +46,13 @@ record WaitingCommand<S>(Hosted<S> hosted, Command<S> command, Consumer<Reply> o
             return 0;
         }
     }
+
+    /** See {@link Command#isFreeing(Object, boolean)}. A command that throws frees nothing. */
+    boolean isFreeing(boolean hasReserve) {
+        try {
+            return command.isFreeing(hosted.decided(), hasReserve);
+        } catch (RuntimeException | Error e) {
+            return false;
+        }
+    }
 }

@@ -35,6 +35,16 @@ public interface Command<S> {
         return OptionalInt.empty();
     }
 
+    /**
+     * Refines {@link #isFreeing()} by the rows. A command that adds rows on its way to freeing
+     * others, such as a consumer's first poll, counts as freeing only while there is a reserve.
+     *
+     * @param hasReserve whether the tables are below their limit plus the reserve for such commands
+     */
+    default boolean isFreeing(S decided, boolean hasReserve) {
+        return isFreeing();
+    }
+
     /** The approximate memory use while the command is queued, in bytes. */
     default int bytes() {
         return 512;

@@ -1,6 +1,7 @@
 package io.windlass.features.queue.external;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.features.queue.groups.GroupPlans;
 import io.windlass.features.queue.groups.Redriven;
 import io.windlass.features.queue.http.GroupEndpoints;
 import io.windlass.features.queue.http.LetterEndpoints;
@@ -99,6 +100,8 @@ public final class RemoteEndpoints {
                             GroupEndpoints.OffsetsRequest.class,
                             (in, seek) -> in.groups().seek(seek.command()));
             case "GET {group}" -> runs(Group.Id.class, (in, id) -> in.groups().show(id));
+            case "DELETE {group}" ->
+                    runs(Group.Id.class, (in, id) -> GroupPlans.remove(id).begin(in.logs.count()));
             case "POST redrive" -> redrive();
             case "GET live" -> live();
             default -> throw new Invariant("no way to serve " + path + " from Kafka");

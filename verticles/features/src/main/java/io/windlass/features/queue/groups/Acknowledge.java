@@ -1,7 +1,7 @@
 package io.windlass.features.queue.groups;
 
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Receipt;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.record.Message;
@@ -19,7 +19,13 @@ import java.util.List;
 @Message(value = 0x0811, format = 2)
 public record Acknowledge(
         Group.Id group, List<Receipt> receipts, boolean isDone, long delayNanos, String reason)
-        implements QueueCommand {
+        implements FreeingCommand {
+    /** A nack may add dead letters. */
+    @Override
+    public boolean isFreeing(Topics state, boolean hasReserve) {
+        return hasReserve || isDone;
+    }
+
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Group found = state.readers.group(group);

@@ -1,8 +1,9 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.batch.Bytes;
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
@@ -15,7 +16,7 @@ import java.util.Optional;
 /** Stores the partition assignment that a group's leader has computed. */
 @Message(value = 0x0808, format = 2)
 public record Assign(Group.Id group, String member, int generation, List<Share> shares)
-        implements QueueCommand {
+        implements FreeingCommand {
     private static final int BYTES_MAX = 60_000;
 
     /** The partitions of a member. */
@@ -24,6 +25,14 @@ public record Assign(Group.Id group, String member, int generation, List<Share> 
     @Override
     public int bytes() {
         return 256 + shares.stream().mapToInt(share -> 256 + share.assignment.size()).sum();
+    }
+
+    /** Without a reserve, only small assignments are stored. */
+    @Override
+    public boolean isFreeing(Topics state, boolean hasReserve) {
+        return hasReserve
+                || shares.stream()
+                        .allMatch(share -> share.assignment.size() <= GroupMember.SMALL_BYTES);
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.windlass.features.queue.groups;
 
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.GroupMember;
-import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param generation the member's generation; negative to skip the check
  */
 @Message(value = 0x0809, format = 2)
-public record Beat(Group.Id group, String member, int generation) implements QueueCommand {
+public record Beat(Group.Id group, String member, int generation) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Group found = state.readers.group(group);

@@ -1,7 +1,7 @@
 package io.windlass.features.queue.groups;
 
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Progress;
-import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Span;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
@@ -12,7 +12,13 @@ import java.util.List;
 
 /** Dead-letters messages whose last delivery timed out. Sent by the node. */
 @Message(value = 0x0812, format = 2)
-public record Bury(Progress.Id id) implements QueueCommand {
+public record Bury(Progress.Id id) implements FreeingCommand {
+    /** It adds dead letters. */
+    @Override
+    public boolean isFreeing(Topics state, boolean hasReserve) {
+        return hasReserve;
+    }
+
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         List<Span> dead =

@@ -1,7 +1,7 @@
 package io.windlass.features.queue.groups;
 
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
@@ -13,7 +13,7 @@ import java.util.List;
  * Ends the join phase at its deadline, evicting members that have not rejoined. Sent by the node.
  */
 @Message(value = 0x080B, format = 2)
-public record EndJoining(Group.Id group) implements QueueCommand {
+public record EndJoining(Group.Id group) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Group found = state.readers.group(group);

@@ -1,7 +1,7 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.DeadLetter;
-import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Forgets dead letters whose messages have expired. Sent by the node, perhaps repeatedly. */
 @Message(value = 0x0814, format = 2)
-public record ForgetLetters(List<DeadLetter.Id> ids) implements QueueCommand {
+public record ForgetLetters(List<DeadLetter.Id> ids) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         List<DeadLetter.Id> over =

@@ -115,9 +115,9 @@ public final class GroupPlans {
             int log = (coordinator + i) % removals.size();
             removals.get(log).ifPresent(removal -> commands.put(log, removal));
         }
-        Answer answer =
-                commands.isEmpty() ? Answer.rejected(QueueRejection.GROUP_NOT_FOUND) : Logs.DONE;
-        return Logs.submit(commands, answers -> new Plan.Done<>(answer));
+        return commands.isEmpty()
+                ? new Plan.Done<>(Answer.rejected(QueueRejection.GROUP_NOT_FOUND))
+                : Logs.submit(commands, answers -> new Plan.Done<>(answers.get(0)));
     }
 
     private static Optional<RemoveGroup> removal(ConsumerGroups readers, Group.Id id) {

@@ -1,10 +1,10 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.batch.Bytes;
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.Protocols;
-import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
@@ -31,7 +31,7 @@ public record Join(
         GroupMember.Times times,
         String sharing,
         List<GroupMember.Protocol> protocols)
-        implements QueueCommand {
+        implements FreeingCommand {
     private static final int MEMBERS_MAX = 200;
     private static final int PROTOCOLS_MAX = 10;
     private static final int BYTES_MAX = 32_768;
@@ -49,6 +49,18 @@ public record Join(
     @Override
     public boolean isOpening() {
         return true;
+    }
+
+    /** Without a reserve, members may join again, and an empty group may get one small member. */
+    @Override
+    public boolean isFreeing(Topics state, boolean hasReserve) {
+        Group found = state.readers.group(group);
+        int free =
+                state.readers.member(found, member).map(known -> size(known.protocols())).orElse(0);
+        boolean hasPlace =
+                free > 0 || (state.readers.groups.contains(group) && found.members().isEmpty());
+        return hasReserve
+                || (hasPlace && size(protocols) <= Math.max(free, GroupMember.SMALL_BYTES));
     }
 
     @Override
@@ -74,10 +86,13 @@ public record Join(
                 || Stream.of(member, client, sharing).anyMatch(Join::isLong)
                 || protocols.isEmpty()
                 || protocols.size() > PROTOCOLS_MAX
-                || protocols.stream()
-                                .mapToInt(one -> one.name().length() * 3 + one.metadata().size())
-                                .sum()
-                        > BYTES_MAX;
+                || size(protocols) > BYTES_MAX;
+    }
+
+    private static int size(List<GroupMember.Protocol> protocols) {
+        return protocols.stream()
+                .mapToInt(one -> one.name().length() * 3 + one.metadata().size())
+                .sum();
     }
 
     /** Names are limited so that a group's row can list all its members. */

@@ -1,8 +1,8 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.ConsumerGroups;
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.record.Message;
@@ -13,7 +13,7 @@ import java.util.List;
 /** Removes members from a group, on request or after a session timeout. */
 @Message(value = 0x080A, format = 2)
 public record Leave(Group.Id group, List<String> members, boolean isForSilence)
-        implements QueueCommand {
+        implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Group found = state.readers.group(group);

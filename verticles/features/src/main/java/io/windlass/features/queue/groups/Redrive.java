@@ -1,8 +1,8 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.DeadLetter;
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Progress;
-import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.record.Message;
@@ -20,7 +20,7 @@ import java.util.Map;
  */
 @Message(value = 0x0813, format = 2)
 public record Redrive(Topic.Id topic, String reason, List<DeadLetter.Id> letters)
-        implements QueueCommand {
+        implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Map<Progress.Id, Integer> room = new HashMap<>();

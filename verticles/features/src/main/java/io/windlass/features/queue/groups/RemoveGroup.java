@@ -1,9 +1,9 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Progress;
-import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 @Message(value = 0x080D, format = 2)
 public record RemoveGroup(Group.Id group, List<Progress.Id> progress, boolean isForSilence)
-        implements QueueCommand {
+        implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Optional<Group> found = state.readers.groups.find(group);

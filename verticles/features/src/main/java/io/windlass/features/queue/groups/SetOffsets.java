@@ -1,8 +1,8 @@
 package io.windlass.features.queue.groups;
 
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Progress;
-import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.TopicPartition;
@@ -11,6 +11,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.ReaderGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ import java.util.Optional;
  */
 @Message(value = 0x080C, format = 2)
 public record SetOffsets(Group.Id group, String member, int generation, List<Offset> offsets)
-        implements QueueCommand {
+        implements FreeingCommand {
     /** The offset that stands for the next new message. */
     public static final long LATEST = -1;
 
@@ -67,6 +68,19 @@ public record SetOffsets(Group.Id group, String member, int generation, List<Off
     /** The commit of a client that is no member of the group. */
     public static SetOffsets byOutsider(Group.Id group, List<Offset> offsets) {
         return new SetOffsets(group, "", -1, offsets);
+    }
+
+    /** Without a reserve, a group commits only where it has an offset, and with no longer note. */
+    @Override
+    public boolean isFreeing(Topics state, boolean hasReserve) {
+        return hasReserve
+                || (state.readers.groups.contains(group)
+                        && offsets.stream().allMatch(offset -> replaces(state, offset)));
+    }
+
+    private boolean replaces(Topics state, Offset offset) {
+        ReaderGroups.Committed before = state.readers.committed(group, offset.lane());
+        return before.offset() >= 0 && before.note().length() >= offset.note.length();
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.Assignment;
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Portion;
 import io.windlass.features.queue.state.Progress;
-import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
@@ -24,7 +24,18 @@ import java.util.Optional;
  */
 @Message(value = 0x0810, format = 2)
 public record Take(Group.Id group, String member, List<Portion> portions, long visibleNanos)
-        implements QueueCommand {
+        implements FreeingCommand {
+
+    /** Without a reserve, a group goes on only in the partitions that it has read before. */
+    @Override
+    public boolean isFreeing(Topics state, boolean hasReserve) {
+        return hasReserve
+                || portions.stream()
+                        .allMatch(
+                                one ->
+                                        state.readers.progress.contains(
+                                                Progress.Id.of(group, one.lane())));
+    }
 
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {

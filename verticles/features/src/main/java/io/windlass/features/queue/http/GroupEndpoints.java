@@ -1,5 +1,6 @@
 package io.windlass.features.queue.http;
 
+import static io.windlass.kernel.endpoint.Endpoint.Scope.OPERATE;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
 
 import io.windlass.features.queue.groups.Acknowledge;
@@ -13,6 +14,8 @@ import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.NameHolder;
+import io.windlass.kernel.field.Result;
+import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.spi.queue.Unpacker;
@@ -133,7 +136,16 @@ public final class GroupEndpoints {
                                 "Describes a consumer group with its offsets and lag"),
                         Group.Id.class,
                         GroupState.class,
-                        ShowGroup::new));
+                        ShowGroup::new),
+                Endpoints.runs(
+                        RecordEndpoint.delete(
+                                816,
+                                GROUP,
+                                OPERATE,
+                                "Deletes a consumer group without members, with its offsets"),
+                        Group.Id.class,
+                        Result.of(Result.Member.of("group", Shapes.text("shipping"))),
+                        (id, request) -> GroupPlans.remove(id)));
     }
 
     private static RecordEndpoint post(int number, String action, String summary) {

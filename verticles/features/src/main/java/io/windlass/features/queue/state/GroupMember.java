@@ -26,6 +26,9 @@ public record GroupMember(
     static final RecordTable<Id, GroupMember> ROWS =
             RecordTable.of("group-members", Id.class, GroupMember.class);
 
+    /** The size of a subscription or an assignment that is admitted however full the tables are. */
+    public static final int SMALL_BYTES = 1_024;
+
     /** Identifies a member. */
     public record Id(int group, String member) {}
 

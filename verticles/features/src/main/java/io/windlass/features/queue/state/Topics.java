@@ -44,6 +44,7 @@ public final class Topics {
             new LongPolls<>(TopicPartition::id);
     public final ConsumerGroups readers;
     public final DeadLetters deadLetters;
+    public final OrphanSearch orphans = new OrphanSearch(this);
 
     private final Records<Integer, Counter> counters;
     private final Records<TopicPartition.Id, TopicPartition> lanes;

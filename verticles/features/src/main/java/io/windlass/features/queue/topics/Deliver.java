@@ -1,7 +1,7 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.Delayed;
-import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * once.
  */
 @Message(value = 0x0805, format = 2)
-public record Deliver(Delayed.Id id) implements QueueCommand {
+public record Deliver(Delayed.Id id) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Optional<Delayed> found = state.delayed.find(id);

@@ -1,7 +1,7 @@
 package io.windlass.features.queue.topics;
 
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Producer;
-import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Forgets producers that have sent nothing for a day. Sent by the node, perhaps repeatedly. */
 @Message(value = 0x080F, format = 2)
-public record ForgetProducers(List<Producer.Id> ids) implements QueueCommand {
+public record ForgetProducers(List<Producer.Id> ids) implements FreeingCommand {
     public static final long IDLE_NANOS = 86_400_000_000_000L;
 
     @Override

@@ -1,6 +1,6 @@
 package io.windlass.features.queue.topics;
 
-import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.SentId;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Deletes expired message ids. Sent by the node, possibly more than once. */
 @Message(value = 0x0806, format = 2)
-public record ForgetSentIds(List<SentId.Id> ids) implements QueueCommand {
+public record ForgetSentIds(List<SentId.Id> ids) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         List<SentId.Id> over =

@@ -39,6 +39,12 @@ public record PutTopic(
         return true;
     }
 
+    /** A change of a topic adds no row, and may shorten its retention. */
+    @Override
+    public boolean isFreeing(Topics state, boolean hasReserve) {
+        return state.topics.contains(id);
+    }
+
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Optional<Topic> before = state.topics.find(id);

@@ -1,6 +1,6 @@
 package io.windlass.features.queue.topics;
 
-import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Removes a topic with its messages. */
 @Message(value = 0x0802, format = 2)
-public record RemoveTopic(Topic.Id id) implements QueueCommand {
+public record RemoveTopic(Topic.Id id) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Optional<Topic> found = state.topics.find(id);

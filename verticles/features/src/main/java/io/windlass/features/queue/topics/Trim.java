@@ -1,6 +1,6 @@
 package io.windlass.features.queue.topics;
 
-import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Removes the expired messages of a lane. Sent by the node, possibly more than once. */
 @Message(value = 0x0804, format = 2)
-public record Trim(TopicPartition.Id lane) implements QueueCommand {
+public record Trim(TopicPartition.Id lane) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Optional<TopicPartition> found = state.lane(lane);

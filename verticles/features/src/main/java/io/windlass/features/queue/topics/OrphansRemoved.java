@@ -1,0 +1,22 @@
+package io.windlass.features.queue.topics;
+
+import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.QueueEvent;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+
+/** Rows of deleted topics were removed. */
+@Message(value = 0x0895, format = 3)
+public record OrphansRemoved(RemoveOrphans cause) implements QueueEvent {
+    @Override
+    public void evolve(Topics state, Moment moment) {
+        cause.orphans().remove(state);
+    }
+
+    @Override
+    public Answer answer(Topics state, Moment moment) {
+        return Logs.DONE;
+    }
+}
