@@ -2,8 +2,10 @@ package io.windlass.server.systems;
 
 import io.vertx.core.Vertx;
 import io.windlass.edge.external.kafka.KafkaBackend;
+import io.windlass.edge.kafkawire.RecordUnpacker;
 import io.windlass.features.queue.QueueFeature;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.server.config.QueueConfig;
 import java.util.List;
 import java.util.Optional;
@@ -12,11 +14,12 @@ import java.util.Optional;
  * The store of the queue's topics.
  *
  * @param kafka empty if the node's own logs store them
+ * @param batches the memory for decompressing and decoding batches
  */
-public record QueueBackend(Optional<KafkaBackend> kafka) {
-    static QueueBackend of(QueueConfig config, Vertx vertx) {
+public record QueueBackend(Optional<KafkaBackend> kafka, MemoryPool batches) {
+    static QueueBackend of(QueueConfig config, MemoryPool batches, Vertx vertx) {
         return new QueueBackend(
-                config.backend().map(settings -> new KafkaBackend(vertx, settings)));
+                config.backend().map(settings -> new KafkaBackend(vertx, settings)), batches);
     }
 
     /** Returns {@code features} with this store as the queue's back end. */
@@ -25,9 +28,11 @@ public record QueueBackend(Optional<KafkaBackend> kafka) {
     }
 
     private Feature<?> behind(Feature<?> feature) {
-        return feature instanceof QueueFeature queue && kafka.isPresent()
-                ? queue.backedBy(kafka.get())
-                : feature;
+        if (!(feature instanceof QueueFeature)) {
+            return feature;
+        }
+        QueueFeature queue = new QueueFeature(new RecordUnpacker(batches));
+        return kafka.map(queue::backedBy).orElse(queue);
     }
 
     void stop() {

@@ -1,5 +1,7 @@
 package io.windlass.edge.kafkawire;
 
+import io.vertx.core.AsyncResult;
+import io.windlass.base.check.Invariant;
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
@@ -7,10 +9,10 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.spi.queue.Broker;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -26,6 +28,7 @@ final class MessageApis<S> {
     private static final String NO_BATCH = "unsound-batch";
 
     private final Desk<S> desk;
+    private final BatchChecks checks = new BatchChecks();
 
     MessageApis(Desk<S> desk) {
         this.desk = desk;
@@ -39,13 +42,36 @@ final class MessageApis<S> {
 
     /** Submits the batches of consecutive requests together, which keeps their order. */
     void produce(List<WireCall> calls) {
-        List<Read<Verb.Intent<S>>> intents = new ArrayList<>();
+        List<Supplier<Read<Verb.Intent<S>>>> batches = new ArrayList<>();
+        boolean isCompressed = false;
         for (WireCall call : calls) {
             for (var topic : call.data(ProduceRequestData.class).topicData()) {
-                topic.partitionData()
-                        .forEach(part -> intents.add(append(call, topic.name(), part)));
+                for (var part : topic.partitionData()) {
+                    batches.add(append(call, topic.name(), part));
+                    isCompressed |=
+                            part.records() instanceof MemoryRecords records
+                                    && BatchChecks.isCompressed(records.buffer());
+                }
             }
         }
+        if (isCompressed) {
+            checks.run(batches)
+                    .onComplete(
+                            checked ->
+                                    WireCall.attempt(calls, () -> submit(calls, results(checked))));
+        } else {
+            submit(calls, batches.stream().map(Supplier::get).toList());
+        }
+    }
+
+    private static <T> T results(AsyncResult<T> checked) {
+        if (checked.failed()) {
+            throw new Invariant("a batch could not be checked", checked.cause());
+        }
+        return checked.result();
+    }
+
+    private void submit(List<WireCall> calls, List<Read<Verb.Intent<S>>> intents) {
         desk.submitAll(
                 intents,
                 replies -> {
@@ -64,19 +90,17 @@ final class MessageApis<S> {
         }
     }
 
-    private Read<Verb.Intent<S>> append(
+    private Supplier<Read<Verb.Intent<S>>> append(
             WireCall call, String topic, ProduceRequestData.PartitionProduceData part) {
         if (!call.principal().may(WireAccess.QUEUE, Scope.WRITE, topic)) {
-            return Read.bad(Malformed.FORBIDDEN, "", "the key may not write to this topic");
+            return () -> Read.bad(Malformed.FORBIDDEN, "", "the key may not write to this topic");
         }
         if (!(part.records() instanceof MemoryRecords records) || part.index() < 0) {
-            return new Read.Bad<>(new Malformed(NO_BATCH, "", "there are no records"));
+            return () -> Read.bad(NO_BATCH, "", "there are no records");
         }
-        ByteBuffer buffer = records.buffer();
-        byte[] bytes = new byte[buffer.remaining()];
-        buffer.get(buffer.position(), bytes);
         Broker.NamedPartition lane = new Broker.NamedPartition(topic, part.index());
-        return desk.broker().append(call.tenant(), lane, bytes);
+        int tenant = call.tenant();
+        return () -> desk.broker().append(tenant, lane, MemberApis.bytes(records.buffer()));
     }
 
     private static ProduceResponseData produced(ProduceRequestData asked, Iterator<Reply> replies) {

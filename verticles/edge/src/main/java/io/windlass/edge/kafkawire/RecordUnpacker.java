@@ -1,36 +1,86 @@
 package io.windlass.edge.kafkawire;
 
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.util.Optional;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.CompressionType;
 import org.apache.kafka.common.record.RecordBatch;
 import org.apache.kafka.common.utils.BufferSupplier;
+import org.apache.kafka.common.utils.ByteUtils;
 
 /** Decompresses records as Kafka's client does: gzip, snappy, lz4 and zstd. */
-public final class RecordUnpacker implements Unpacker {
-    /** Limits the decompressed size, since a few bytes can expand enormously. */
-    private static final int BYTES_MAX = 16 << 20;
+public record RecordUnpacker(MemoryPool memory) implements Unpacker {
+    /** The buffers of Kafka's streams, and the window of gzip. */
+    private static final int STREAM_BYTES = 128 << 10;
+
+    /** Zstandard keeps a window outside the heap, which the limit on the output bounds. */
+    private static final int ZSTD_BYTES = 256 << 10;
+
+    private static final long SNAPPY_MAGIC = 0x82_53_4E_41_50_50_59_00L;
+    private static final int SNAPPY_HEAD = 16;
+
+    /** The place of the byte whose bits 4 to 6 give the size of blocks in an LZ4 frame. */
+    private static final int LZ4_BLOCK_SIZE = 5;
+
+    /** An unpacker outside the budget of a node, for tools. */
+    public RecordUnpacker() {
+        this(Unpacker.NONE.memory());
+    }
 
     @Override
-    public Optional<ByteBuffer> unpack(int codec, ByteBuffer packed) {
-        try (InputStream in =
-                Compression.of(CompressionType.forId(codec))
-                        .build()
-                        .wrapForInput(
-                                packed.duplicate(),
-                                RecordBatch.MAGIC_VALUE_V2,
-                                BufferSupplier.NO_CACHING)) {
-            byte[] bytes = in.readNBytes(BYTES_MAX);
-            return bytes.length < BYTES_MAX
-                    ? Optional.of(ByteBuffer.wrap(bytes))
-                    : Optional.empty();
-        } catch (IOException | KafkaException | IllegalArgumentException unreadable) {
-            return Optional.empty();
+    public InputStream open(int codec, ByteBuffer packed) {
+        return Compression.of(CompressionType.forId(codec))
+                .build()
+                .wrapForInput(
+                        packed.duplicate(), RecordBatch.MAGIC_VALUE_V2, BufferSupplier.NO_CACHING);
+    }
+
+    @Override
+    public long bufferBytes(int codec, ByteBuffer packed) throws IOException {
+        try {
+            return STREAM_BYTES
+                    + switch (CompressionType.forId(codec)) {
+                        case SNAPPY -> largestSnappyBlock(packed.slice());
+                        case LZ4 -> 2L << (8 + 2 * ((packed.slice().get(LZ4_BLOCK_SIZE) >> 4) & 7));
+                        case ZSTD -> ZSTD_BYTES;
+                        default -> 0;
+                    };
+        } catch (BufferUnderflowException
+                | IndexOutOfBoundsException
+                | IllegalArgumentException broken) {
+            throw new IOException("the compressed bytes are cut short", broken);
         }
+    }
+
+    /**
+     * The library allocates whatever a block announces. Java's clients send a header and blocks
+     * with their lengths, librdkafka a single bare block.
+     */
+    private static long largestSnappyBlock(ByteBuffer in) {
+        if (!isSnappyHead(in)) {
+            return Integer.toUnsignedLong(ByteUtils.readUnsignedVarint(in));
+        }
+        long largest = 0;
+        while (in.hasRemaining()) {
+            int length = SNAPPY_HEAD;
+            if (!isSnappyHead(in)) {
+                length = in.getInt();
+                ByteBuffer block = in.slice(in.position(), length);
+                largest =
+                        Math.max(
+                                largest,
+                                Integer.toUnsignedLong(ByteUtils.readUnsignedVarint(block)));
+            }
+            in.position(in.position() + length);
+        }
+        return largest;
+    }
+
+    private static boolean isSnappyHead(ByteBuffer in) {
+        return in.remaining() >= SNAPPY_HEAD && in.getLong(in.position()) == SNAPPY_MAGIC;
     }
 }

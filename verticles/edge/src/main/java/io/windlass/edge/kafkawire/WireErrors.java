@@ -29,6 +29,7 @@ final class WireErrors {
                     Map.entry("note-too-large", Errors.OFFSET_METADATA_TOO_LARGE),
                     Map.entry(Malformed.FORBIDDEN, Errors.TOPIC_AUTHORIZATION_FAILED),
                     Map.entry("unsound-batch", Errors.CORRUPT_MESSAGE),
+                    Map.entry("invalid-record", Errors.INVALID_RECORD),
                     Map.entry(Malformed.COMMAND_TOO_LARGE, Errors.MESSAGE_TOO_LARGE));
 
     private WireErrors() {}

@@ -36,6 +36,7 @@ import io.windlass.features.queue.topics.Deliver;
 import io.windlass.features.queue.topics.Delivered;
 import io.windlass.features.queue.topics.ForgetProducers;
 import io.windlass.features.queue.topics.ForgetSentIds;
+import io.windlass.features.queue.topics.IndexStored;
 import io.windlass.features.queue.topics.NumberProducer;
 import io.windlass.features.queue.topics.OrphansRemoved;
 import io.windlass.features.queue.topics.ProducerNumbered;
@@ -46,15 +47,19 @@ import io.windlass.features.queue.topics.RemoveTopic;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.features.queue.topics.Sent;
 import io.windlass.features.queue.topics.SentIdsForgotten;
+import io.windlass.features.queue.topics.StoreIndex;
+import io.windlass.features.queue.topics.StoredTrimmed;
 import io.windlass.features.queue.topics.TopicPut;
 import io.windlass.features.queue.topics.TopicRemoved;
 import io.windlass.features.queue.topics.Trim;
+import io.windlass.features.queue.topics.TrimStored;
 import io.windlass.features.queue.topics.Trimmed;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Glossary;
+import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
@@ -67,6 +72,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The message queue, served over HTTP and the Kafka protocol. */
@@ -93,7 +99,9 @@ public final class QueueFeature implements Feature<Topics> {
                     Bury.class,
                     Redrive.class,
                     ForgetLetters.class,
-                    RemoveOrphans.class);
+                    RemoveOrphans.class,
+                    StoreIndex.class,
+                    TrimStored.class);
     private static final List<MessageType<Event<Topics>>> EVENTS =
             MessageTypes.of(
                     TopicPut.class,
@@ -116,12 +124,16 @@ public final class QueueFeature implements Feature<Topics> {
                     Buried.class,
                     Redriven.class,
                     LettersForgotten.class,
-                    OrphansRemoved.class);
+                    OrphansRemoved.class,
+                    IndexStored.class,
+                    StoredTrimmed.class);
 
+    private final Unpacker unpacker;
     private final List<Endpoint<Topics>> endpoints;
 
-    /** Creates the feature; {@code unpacker} decompresses Kafka batches for HTTP consumers. */
+    /** Creates the feature; {@code unpacker} decompresses Kafka's batches. */
     public QueueFeature(Unpacker unpacker) {
+        this.unpacker = unpacker;
         this.endpoints =
                 Stream.of(
                                 TopicEndpoints.all(unpacker),
@@ -131,13 +143,14 @@ public final class QueueFeature implements Feature<Topics> {
                         .toList();
     }
 
-    private QueueFeature(List<Endpoint<Topics>> endpoints) {
+    private QueueFeature(Unpacker unpacker, List<Endpoint<Topics>> endpoints) {
+        this.unpacker = unpacker;
         this.endpoints = endpoints;
     }
 
     /** The same endpoints over the topics of a Kafka cluster. */
     public QueueFeature backedBy(RemoteBroker kafka) {
-        return new QueueFeature(RemoteEndpoints.of(kafka, endpoints));
+        return new QueueFeature(unpacker, RemoteEndpoints.of(kafka, endpoints));
     }
 
     @Override
@@ -196,12 +209,18 @@ public final class QueueFeature implements Feature<Topics> {
     }
 
     @Override
+    public List<Function<LoggedEvents<Topics>, Command<Topics>>> dueFromLog(
+            Topics committed, long nowNanos) {
+        return QueueTimers.fromLog(committed, nowNanos);
+    }
+
+    @Override
     public OptionalLong neededSince(Topics committed) {
         return OptionalLong.of(committed.neededSince());
     }
 
     @Override
     public Optional<Broker<Topics>> broker() {
-        return Optional.of(new KafkaBroker());
+        return Optional.of(new KafkaBroker(unpacker));
     }
 }

@@ -8,24 +8,35 @@ import io.windlass.features.queue.groups.RemoveGroup;
 import io.windlass.features.queue.state.ConsumerGroups;
 import io.windlass.features.queue.state.DeadLetter;
 import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.IndexNode;
+import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.Producer;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.SentId;
+import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.Deliver;
 import io.windlass.features.queue.topics.ForgetProducers;
 import io.windlass.features.queue.topics.ForgetSentIds;
 import io.windlass.features.queue.topics.RemoveOrphans;
+import io.windlass.features.queue.topics.StoreIndex;
 import io.windlass.features.queue.topics.Trim;
+import io.windlass.features.queue.topics.TrimStored;
+import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Collects the timer-driven commands that are due. */
 final class QueueTimers {
     private static final int MAX = 1_000;
+
+    /** Enough nodes of the index for 200,000 batches a second. */
+    private static final int NODES_MAX = 250;
 
     /** A command with more rows would not fit into a frame of the log. */
     private static final int PROGRESS_MAX = 50_000;
@@ -42,14 +53,42 @@ final class QueueTimers {
     static List<Command<Topics>> of(Topics committed, long nowNanos) {
         QueueTimers commands = new QueueTimers(committed, nowNanos);
         commands.messages();
+        commands.indexes();
         commands.groups();
         commands.deadLetters();
         committed.orphans.next().map(RemoveOrphans::new).ifPresent(commands.due::add);
         return commands.due;
     }
 
+    /** The trims that need the stored part of an index. */
+    static List<Function<LoggedEvents<Topics>, Command<Topics>>> fromLog(
+            Topics committed, long nowNanos) {
+        List<Function<LoggedEvents<Topics>, Command<Topics>>> trims = new ArrayList<>();
+        for (TopicPartition lane : committed.lanesByDueTime.between(0, nowNanos, MAX)) {
+            if (committed.indexes.isStored(lane)) {
+                LaneIndex index = committed.indexes.from(lane, lane.start(), 1);
+                trims.add(log -> TrimStored.of(index, log, nowNanos));
+            }
+        }
+        return trims;
+    }
+
+    /** A command stores one node. During an upgrade each is refused, so the first comes alone. */
+    private void indexes() {
+        int most = committed.indexes.hasStored() ? NODES_MAX : 1;
+        committed.indexes.crowded(NODES_MAX).stream()
+                .filter(lane -> !lane.keeping().isDeleted())
+                .flatMap(
+                        lane ->
+                                Stream.generate(() -> new StoreIndex(lane.id()))
+                                        .limit(lane.fullPages() / IndexNode.PAGES + 1))
+                .limit(most)
+                .forEach(due::add);
+    }
+
     private void messages() {
         committed.lanesByDueTime.between(0, nowNanos, MAX).stream()
+                .filter(lane -> !committed.indexes.isStored(lane))
                 .map(lane -> new Trim(lane.id()))
                 .forEach(due::add);
         committed.delayedByTime.between(0, nowNanos, MAX).stream()

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.batch.Batches;
 import io.windlass.features.queue.http.ReadMessage;
 import io.windlass.features.queue.kafka.KafkaBroker;
 import io.windlass.features.queue.state.Logs;
@@ -39,7 +40,7 @@ class SeveralLogsTest {
     private static final String SECOND = nameIn(2);
     private static final GroupId ID = new GroupId(0, GROUP);
 
-    private final KafkaBroker broker = new KafkaBroker();
+    private final KafkaBroker broker = new KafkaBroker(Unpacker.NONE);
     private final CalledGroup<Topics> queue = CalledGroup.of(new QueueFeature(Unpacker.NONE), 3);
 
     @BeforeEach
@@ -140,7 +141,7 @@ class SeveralLogsTest {
         assertEquals(
                 List.of("old " + SECOND, "old " + FIRST),
                 found.stream()
-                        .map(one -> new Batch(one.batches()).messages(Unpacker.NONE).get(0))
+                        .map(one -> Batches.messages(new Batch(one.batches())).get(0))
                         .map(one -> ReadMessage.of(0, 0, one).value().orElseThrow())
                         .toList());
     }

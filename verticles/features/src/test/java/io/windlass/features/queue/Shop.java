@@ -1,10 +1,14 @@
 package io.windlass.features.queue;
 
+import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.http.LiveTopic;
+import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.Send;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.time.Duration;
@@ -12,14 +16,34 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The queue as a program uses it by HTTP. */
 public final class Shop {
     private static final String TOPIC = "/v1/topics/{topic}";
     private static final String GROUP = "/v1/groups/{group}";
 
-    private final CalledFeature<Topics> queue =
-            new CalledFeature<>(new QueueFeature(Unpacker.NONE));
+    private final CalledFeature<Topics> queue;
+
+    public Shop() {
+        this(Unpacker.NONE);
+    }
+
+    public Shop(Unpacker unpacker) {
+        this.queue = new CalledFeature<>(new QueueFeature(unpacker));
+    }
+
+    /** Stores a batch unchecked, as earlier versions did with compressed ones. */
+    public void store(String topic, Batch batch) {
+        Send.Part part = new Send.Part(0, Optional.empty(), 0, List.of(), batch);
+        queue.live().submit(new Send(new Topic.Id(0, topic), List.of(part)));
+        queue.live().commitAll();
+    }
+
+    /** The run behind the endpoints. */
+    public LiveRun<Topics> live() {
+        return queue.live();
+    }
 
     public String put(String topic, Object... terms) {
         return call("PUT " + TOPIC, "topic", topic, terms);

@@ -2,6 +2,7 @@ package io.windlass.kernel.feature;
 
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
@@ -13,6 +14,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -116,6 +118,14 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
      * @param nowNanos nanoseconds since 1970
      */
     default List<Command<S>> due(S committed, long nowNanos) {
+        return List.of();
+    }
+
+    /**
+     * The due commands that depend on old events. Polled like {@link #due}; each function runs on a
+     * worker, where it reads the log and makes its command.
+     */
+    default List<Function<LoggedEvents<S>, Command<S>>> dueFromLog(S committed, long nowNanos) {
         return List.of();
     }
 

@@ -5,9 +5,11 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Submits a partition's scheduled commands when they are due. Used on the partition's loop.
@@ -27,14 +29,34 @@ record DueCommands(List<Feature<?>> features, Clock clock) {
     /** The answer comes later if the feature reads archived rows. */
     private <S> void submit(Feature<S> feature, Partition partition) {
         List<Command<S>> due = new ArrayList<>();
+        List<Function<LoggedEvents<S>, Command<S>>> reads = new ArrayList<>();
         partition.ask(
                 feature,
                 (rows, now) -> {
                     due.addAll(feature.read(rows, () -> feature.due(rows, clock.epochNanos())));
+                    reads.addAll(feature.dueFromLog(rows, clock.epochNanos()));
                     return new Finding.Found<>(NOTHING);
                 },
                 done -> {
                     due.forEach(command -> partition.submit(feature, command, reply -> {}));
+                    reads.forEach(read -> submitAfter(read, feature, partition));
+                    partition.tick();
+                });
+    }
+
+    private static <S> void submitAfter(
+            Function<LoggedEvents<S>, Command<S>> read, Feature<S> feature, Partition partition) {
+        List<Command<S>> made = new ArrayList<>();
+        Finding.Trace<S> trace =
+                log -> {
+                    made.add(read.apply(log));
+                    return rows -> new Finding.Found<>(NOTHING);
+                };
+        partition.ask(
+                feature,
+                (rows, now) -> new Finding.Traced<>(trace),
+                reply -> {
+                    made.forEach(command -> partition.submit(feature, command, done -> {}));
                     partition.tick();
                 });
     }

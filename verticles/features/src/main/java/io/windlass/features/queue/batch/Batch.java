@@ -3,11 +3,7 @@ package io.windlass.features.queue.batch;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.kernel.spi.queue.KeyedValue;
-import io.windlass.kernel.spi.queue.Unpacker;
 import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * A Kafka record batch of version 2. It is stored and served as received, except for the base
@@ -68,9 +64,7 @@ public record Batch(ByteBuffer bytes) {
                 && count() > 0
                 && bytes.getInt(LAST_DELTA) == count() - 1
                 && bytes.getInt(CRC)
-                        == Hashes.crc32c(Bytes.array(bytes), ATTRIBUTES, length - ATTRIBUTES)
-                && (codec() != 0
-                        || RecordBatchReader.holds(bytes.slice(HEAD, length - HEAD), count()));
+                        == Hashes.crc32c(Bytes.array(bytes), ATTRIBUTES, length - ATTRIBUTES);
     }
 
     public int size() {
@@ -107,20 +101,12 @@ public record Batch(ByteBuffer bytes) {
     }
 
     /** The compression codec, or 0 for none. */
-    private int codec() {
+    int codec() {
         return bytes.getShort(ATTRIBUTES) & CODEC;
     }
 
-    /** Decodes the messages up to the first malformed one. */
-    public List<KeyedValue> messages(Unpacker unpacker) {
-        ByteBuffer records = bytes.slice(HEAD, size() - HEAD);
-        return (codec() == 0 ? Optional.of(records) : unpacker.unpack(codec(), records))
-                .map(unpacked -> RecordBatchReader.read(unpacked, count(), firstTimeMillis()))
-                .orElse(List.of());
-    }
-
-    private long firstTimeMillis() {
-        return bytes.getLong(FIRST_TIME);
+    boolean isCompressed() {
+        return codec() != 0;
     }
 
     void write(Sink sink) {

@@ -1,115 +1,157 @@
 package io.windlass.features.queue.batch;
 
 import io.windlass.kernel.spi.queue.KeyedValue;
-import java.nio.BufferUnderflowException;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Decodes the messages of a Kafka record batch from untrusted bytes. */
-final class RecordBatchReader {
+/**
+ * Decodes the messages of a Kafka record batch from untrusted bytes, one at a time. Each begins
+ * with {@link #next}, and is then skipped or decoded.
+ */
+public final class RecordBatchReader implements AutoCloseable {
+    /** The copies of a message on its way to a client of HTTP: bytes, text and JSON. */
+    public static final int COPIES = 4;
+
     private static final int HEADERS_MAX = 10_000;
 
-    private final ByteBuffer in;
+    /** Room for a key and a value of the sizes that HTTP takes, however small the heap is. */
+    private static final int MESSAGE_BYTES_MIN = 2 * Batch.BYTES_MAX;
 
-    private RecordBatchReader(ByteBuffer in) {
-        this.in = in;
+    private final RecordStream in;
+    private final long firstTimeMillis;
+
+    /** The end of the current record. */
+    private int end;
+
+    public RecordBatchReader(Batch batch, Unpacker unpacker) throws BatchException {
+        this.in = new RecordStream(batch, unpacker);
+        this.firstTimeMillis = batch.bytes().getLong(Batch.FIRST_TIME);
     }
 
     /**
-     * Decodes the messages up to the first malformed one.
-     *
-     * @param records the decompressed bytes after the batch header
+     * The size of the largest message that can be decoded within the memory of {@code unpacker}.
      */
-    static List<KeyedValue> read(ByteBuffer records, int count, long firstTime) {
-        RecordBatchReader reader = new RecordBatchReader(records.duplicate());
-        List<KeyedValue> messages = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                messages.add(reader.message(firstTime));
-            }
-        } catch (BufferUnderflowException | IllegalArgumentException broken) {
-            return messages;
-        }
-        return messages;
+    public static int messageBytesMax(Unpacker unpacker) {
+        return (int)
+                Math.min(
+                        Unpacker.BYTES_MAX,
+                        Math.max(MESSAGE_BYTES_MIN, unpacker.memory().limit() / COPIES));
     }
 
-    /** Whether the bytes are exactly {@code count} records with consecutive offsets. */
-    static boolean holds(ByteBuffer records, int count) {
-        RecordBatchReader reader = new RecordBatchReader(records.duplicate());
-        try {
-            for (int i = 0; i < count; i++) {
-                if (!reader.skip(i)) {
-                    return false;
+    /**
+     * Checks that a batch has exactly the records that it announces, with consecutive offsets, and
+     * that each can be decoded. It creates no object for a record.
+     */
+    public static void check(Batch batch, Unpacker unpacker) throws BatchException {
+        int bytesMax = messageBytesMax(unpacker);
+        try (RecordBatchReader reader = new RecordBatchReader(batch, unpacker)) {
+            for (int index = 0; index < batch.count(); index++) {
+                if (reader.next() > bytesMax) {
+                    throw BatchException.tooLarge("a message", bytesMax);
                 }
+                reader.check(index);
             }
-        } catch (BufferUnderflowException | IllegalArgumentException broken) {
-            return false;
+            if (!reader.in.isAtEnd()) {
+                throw BatchException.invalid("the batch has more records than it says");
+            }
         }
-        return !reader.in.hasRemaining();
     }
 
-    private boolean skip(int index) {
-        int length = (int) number();
-        int end = in.position() + length;
-        in.get();
-        number();
-        boolean isSound = number() == index && in.position() < end;
-        in.position(end);
-        return isSound;
+    private void check(int index) throws BatchException {
+        in.skip(1);
+        in.number();
+        if (in.number() != index) {
+            throw BatchException.invalid("the offsets of the records are not consecutive");
+        }
+        in.skip(length());
+        in.skip(length());
+        for (int left = headerCount(); left > 0; left--) {
+            in.skip(nameLength());
+            in.skip(length());
+        }
+        if (in.position() != end) {
+            throw BatchException.invalid("a record has another length than it says");
+        }
     }
 
-    private KeyedValue message(long firstTime) {
-        int length = (int) number();
-        int end = in.position() + length;
-        in.get();
-        long time = firstTime + number();
-        number();
+    /** Begins the next record, and returns its size in bytes. */
+    public int next() throws BatchException {
+        long length = in.number();
+        if (length < 0) {
+            throw BatchException.invalid("a record has a negative length");
+        }
+        if (length > Unpacker.BYTES_MAX) {
+            throw BatchException.tooLarge("a batch", Unpacker.BYTES_MAX);
+        }
+        end = in.position() + (int) length;
+        return (int) length;
+    }
+
+    /** Passes over the rest of the current record. */
+    public void skip() throws BatchException {
+        if (in.position() > end) {
+            throw BatchException.invalid("a record has another length than it says");
+        }
+        in.skip(end - in.position());
+    }
+
+    /** Decodes the current record. */
+    public KeyedValue message() throws BatchException {
+        in.skip(1);
+        long time = firstTimeMillis + in.number();
+        in.number();
         Optional<ByteBuffer> key = bytes();
         Optional<ByteBuffer> value = bytes();
-        List<KeyedValue.Header> headers = headers();
-        if (end < in.position()) {
-            throw new IllegalArgumentException("a message that ends before its end");
+        List<KeyedValue.Header> headers = new ArrayList<>();
+        for (int left = headerCount(); left > 0; left--) {
+            String name = StandardCharsets.UTF_8.decode(in.take(nameLength())).toString();
+            headers.add(new KeyedValue.Header(name, bytes()));
         }
-        in.position(end);
+        skip();
         return new KeyedValue(time, key, value, headers);
     }
 
-    private List<KeyedValue.Header> headers() {
-        long count = number();
+    /** The bytes that were decompressed so far. */
+    public int position() {
+        return in.position();
+    }
+
+    private int headerCount() throws BatchException {
+        long count = in.number();
         if (count < 0 || count > HEADERS_MAX) {
-            throw new IllegalArgumentException("a count of headers");
+            throw BatchException.invalid("a message may have " + HEADERS_MAX + " headers");
         }
-        List<KeyedValue.Header> headers = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            ByteBuffer name = bytes().orElseThrow(BufferUnderflowException::new);
-            headers.add(
-                    new KeyedValue.Header(StandardCharsets.UTF_8.decode(name).toString(), bytes()));
-        }
-        return headers;
+        return (int) count;
     }
 
-    private Optional<ByteBuffer> bytes() {
-        int length = (int) number();
+    private Optional<ByteBuffer> bytes() throws BatchException {
+        int length = length();
+        return length < 0 ? Optional.empty() : Optional.of(in.take(length));
+    }
+
+    private int nameLength() throws BatchException {
+        int length = length();
         if (length < 0) {
-            return Optional.empty();
+            throw BatchException.invalid("a header has no name");
         }
-        ByteBuffer value = in.slice(in.position(), Math.min(length, in.remaining()));
-        in.position(in.position() + length);
-        return Optional.of(value);
+        return length;
     }
 
-    private long number() {
-        long value = 0;
-        for (int shift = 0; shift < Long.SIZE; shift += 7) {
-            byte next = in.get();
-            value |= (next & 0x7FL) << shift;
-            if (next >= 0) {
-                return value >>> 1 ^ -(value & 1);
-            }
+    /** The length of a field within the current record; -1 for null. */
+    private int length() throws BatchException {
+        long length = in.number();
+        if (length > end - in.position()) {
+            throw BatchException.invalid("a field is longer than its record");
         }
-        throw new IllegalArgumentException("a number without end");
+        return (int) Math.max(-1, length);
+    }
+
+    @Override
+    public void close() throws BatchException {
+        in.close();
     }
 }

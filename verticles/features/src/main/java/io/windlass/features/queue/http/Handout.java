@@ -13,7 +13,7 @@ import java.util.Optional;
  * The messages of one poll. They are offered first, and kept when their {@link Take} has succeeded.
  */
 public final class Handout {
-    private static final int BYTES_WANTED = 1 << 20;
+    static final int BYTES_WANTED = 1 << 20;
 
     private final PollRequest request;
     private final List<Polled.Given> kept = new ArrayList<>();

@@ -1,12 +1,11 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.features.queue.batch.Batch;
-import io.windlass.features.queue.state.BatchLocation;
+import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.features.queue.topics.Sent;
+import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Verb;
@@ -16,9 +15,9 @@ import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.spi.queue.KeyedValue;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +28,13 @@ import java.util.stream.IntStream;
 public final class LiveTopic implements Follower<Topics> {
     private static final Answer DONE = Answer.done(out -> {});
 
-    /** A read stops adding batches once it has this many bytes. */
+    /** A read stops adding messages once it has this many bytes. */
     private static final int BYTES_WANTED = 1 << 18;
+
+    private static final int MESSAGES_MAX = 1_000;
+
+    /** The partitions that one read visits. */
+    private static final int LANES_MAX = 64;
 
     private static final long WAIT_NANOS = 10_000_000_000L;
 
@@ -47,7 +51,6 @@ public final class LiveTopic implements Follower<Topics> {
     private final Map<Integer, Long> reached = new TreeMap<>();
 
     private Optional<Topic> topic = Optional.empty();
-    private int bytes;
 
     /** The index of the partition that is read next. */
     private int turn;
@@ -136,7 +139,6 @@ public final class LiveTopic implements Follower<Topics> {
         topic = committed.topics.find(wanted.topic);
         news.clear();
         reached.clear();
-        bytes = 0;
         List<Integer> partitions =
                 wanted.partition
                         .map(List::of)
@@ -160,35 +162,34 @@ public final class LiveTopic implements Follower<Topics> {
             // A partition that was added meanwhile is streamed from its beginning.
             partitions.forEach(one -> reached.put(one, told.getOrDefault(one, 0L)));
         }
-        return goOn(committed, partitions, turn);
+        return read(committed, partitions);
     }
 
     private TopicPartition lane(Topics committed, int partition) {
         return committed.lane(topic.orElseThrow(), partition);
     }
 
-    /**
-     * Reads the next available batch, visiting the partitions round-robin from index {@code from}.
-     */
-    private Finding<Topics> goOn(Topics committed, List<Integer> partitions, int from) {
-        for (int i = 0; i < partitions.size() && bytes < BYTES_WANTED; i++) {
-            int index = (from + i) % partitions.size();
-            int partition = partitions.get(index);
-            TopicPartition lane = lane(committed, partition);
-            long next = Math.max(lane.start(), reached.get(partition));
+    /** Reads the partitions with new messages, round-robin; waits if there are none. */
+    private Finding<Topics> read(Topics committed, List<Integer> partitions) {
+        Map<Integer, LaneIndex> behind = new LinkedHashMap<>();
+        for (int i = 0; i < partitions.size() && behind.size() < LANES_MAX; i++) {
+            int place = (turn + i) % partitions.size();
+            TopicPartition lane = lane(committed, partitions.get(place));
+            long next = reached.merge(partitions.get(place), lane.start(), Math::max);
             if (next < lane.end()) {
-                BatchLocation place = committed.place(lane, next);
-                return new Finding.Logged<>(
-                        place.sequence(),
-                        (rows, event, moment) -> {
-                            Batch batch = Sent.batchAt(place, event);
-                            take(partition, batch, place.offset(), next);
-                            turn = index + 1;
-                            return goOn(rows, partitions, turn);
-                        });
+                behind.put(place, committed.indexes.from(lane, next, MESSAGES_MAX));
             }
         }
-        return news.isEmpty() && bytes == 0
+        if (!behind.isEmpty()) {
+            return MessageDecoder.trace(
+                    unpacker,
+                    BYTES_WANTED,
+                    reader -> {
+                        behind.forEach((place, index) -> take(reader, place, index));
+                        return rows -> new Finding.Found<>(DONE);
+                    });
+        }
+        return news.isEmpty()
                 ? new Finding.Awaited<>(
                         committed.arrivals.in(
                                 partitions.stream().map(one -> lane(committed, one).id()).toList()),
@@ -197,12 +198,17 @@ public final class LiveTopic implements Follower<Topics> {
                 : new Finding.Found<>(DONE);
     }
 
-    private void take(int partition, Batch batch, long first, long next) {
-        List<KeyedValue> contents = batch.messages(unpacker);
-        for (int i = (int) (next - first); i < contents.size(); i++) {
-            news.add(new Come("message", ReadMessage.of(partition, first + i, contents.get(i))));
+    private void take(MessageDecoder reader, int place, LaneIndex index) {
+        if (reader.isFull() || news.size() >= MESSAGES_MAX) {
+            return;
         }
-        bytes += batch.size();
-        reached.put(partition, first + batch.count());
+        int partition = index.lane().id().partition();
+        MessageDecoder.Visitor tell =
+                (offset, content) -> {
+                    news.add(new Come("message", ReadMessage.of(partition, offset, content)));
+                    return news.size() < MESSAGES_MAX;
+                };
+        reached.put(partition, reader.read(index, reached.get(partition), tell));
+        turn = place + 1;
     }
 }

@@ -1,14 +1,13 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.features.queue.batch.Batch;
-import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.DeliverableRange;
 import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.features.queue.topics.Sent;
+import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.query.Finding;
@@ -18,7 +17,7 @@ import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,13 +40,13 @@ record LogSource(Unpacker unpacker) implements PollSource {
                     all.sort(
                             DeliverableRange.BY_DUE_TIME.thenComparingLong(
                                     one -> arrival(rows, one)));
-                    return next(rows, all.iterator(), handout);
+                    return read(rows, all, handout);
                 };
         return new Plan.Ask<>(Map.of(log, question), then);
     }
 
     private static long arrival(Topics rows, DeliverableRange reach) {
-        return rows.place(rows.lane(reach.lane()).orElseThrow(), reach.from()).sequence();
+        return rows.indexes.sequenceNear(rows.lane(reach.lane()).orElseThrow(), reach.from());
     }
 
     private static List<DeliverableRange> reaches(
@@ -64,40 +63,58 @@ record LogSource(Unpacker unpacker) implements PollSource {
         return all;
     }
 
-    private Finding<Topics> next(Topics rows, Iterator<DeliverableRange> rest, Handout handout) {
-        if (!rest.hasNext()) {
+    /**
+     * Copies the index of as many reaches as can fill the handout, and reads them on the worker.
+     */
+    private Finding<Topics> read(Topics rows, List<DeliverableRange> reaches, Handout handout) {
+        Map<DeliverableRange, LaneIndex> indexes = new LinkedHashMap<>();
+        long room = handout.room();
+        for (int i = 0; i < reaches.size() && room > 0; i++) {
+            DeliverableRange reach = reaches.get(i);
+            int count = (int) Math.min(room, reach.to() - reach.from());
+            indexes.put(
+                    reach,
+                    rows.indexes.from(rows.lane(reach.lane()).orElseThrow(), reach.from(), count));
+            room -= count;
+        }
+        if (indexes.isEmpty()) {
             return new Finding.Found<>(Logs.DONE);
         }
-        DeliverableRange reach = rest.next();
-        return read(rows, reach, reach.from(), rest, handout);
+        return MessageDecoder.trace(
+                unpacker,
+                Handout.BYTES_WANTED,
+                reader -> {
+                    indexes.forEach((reach, index) -> offer(reader, reach, index, handout));
+                    return later -> new Finding.Found<>(Logs.DONE);
+                });
     }
 
-    private Finding<Topics> read(
-            Topics rows,
-            DeliverableRange reach,
-            long offset,
-            Iterator<DeliverableRange> rest,
-            Handout handout) {
-        // The lane may have been trimmed or removed while an earlier batch was read.
-        Optional<TopicPartition> lane =
-                rows.lane(reach.lane()).filter(one -> one.start() <= offset);
-        if (handout.room() == 0 || lane.isEmpty()) {
-            return new Finding.Found<>(Logs.DONE);
+    private static void offer(
+            MessageDecoder reader, DeliverableRange reach, LaneIndex index, Handout handout) {
+        if (handout.room() == 0 || reader.isFull()) {
+            return;
         }
-        BatchLocation place = rows.place(lane.get(), offset);
-        return new Finding.Logged<>(
-                place.sequence(),
-                (later, event, moment) -> {
-                    Batch batch = Sent.batchAt(place, event);
-                    List<KeyedValue> contents =
-                            batch.messages(unpacker).stream()
-                                    .skip(offset - place.offset())
-                                    .toList();
-                    long next =
-                            handout.offer(reach, offset, contents, place.offset() + batch.count());
-                    return next < reach.to()
-                            ? read(later, reach, next, rest, handout)
-                            : next(later, rest, handout);
+        long[] next = {reach.from()};
+        index.walk(
+                reader.log(),
+                reach.from(),
+                place -> {
+                    long offset = next[0];
+                    long wanted = Math.min(handout.room(), reach.to() - offset);
+                    List<KeyedValue> contents = new ArrayList<>();
+                    long end =
+                            reader.read(
+                                    place,
+                                    offset,
+                                    (at, content) ->
+                                            contents.add(content) && contents.size() < wanted);
+                    if (end > offset) {
+                        next[0] = handout.offer(reach, offset, contents, end);
+                    }
+                    return next[0] == end
+                            && end < reach.to()
+                            && handout.room() > 0
+                            && !reader.isFull();
                 });
     }
 

@@ -1,13 +1,11 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.DeadLetter;
+import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.features.queue.topics.Send;
-import io.windlass.features.queue.topics.Sent;
+import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
@@ -26,8 +24,6 @@ public final class ReadLetters implements Question<Topics> {
 
     private final Wanted wanted;
     private final Unpacker unpacker;
-    private final List<Told> messages = new ArrayList<>();
-    private int bytes;
 
     ReadLetters(Wanted wanted, Unpacker unpacker) {
         this.wanted = wanted;
@@ -102,47 +98,51 @@ public final class ReadLetters implements Question<Topics> {
         if (topic.isEmpty()) {
             return new Finding.Found<>(Answer.rejected(QueueRejection.TOPIC_NOT_FOUND));
         }
-        messages.clear();
-        bytes = 0;
-        return next(committed, wanted.letters(committed), 0);
+        List<DeadLetter> letters = wanted.letters(committed);
+        List<Optional<LaneIndex>> indexes =
+                letters.stream().map(letter -> index(committed, letter.id())).toList();
+        return MessageDecoder.trace(
+                unpacker,
+                BYTES_WANTED,
+                reader -> {
+                    Answer page = Answer.done(page(reader, letters, indexes));
+                    return rows -> new Finding.Found<>(page);
+                });
     }
 
-    /** Reads the next dead letter whose message has not expired. */
-    private Finding<Topics> next(Topics committed, List<DeadLetter> letters, int from) {
-        for (int i = from; i < letters.size(); i++) {
-            if (i == wanted.limit || bytes >= BYTES_WANTED) {
-                return found(Optional.of(Long.toString(letters.get(i - 1).number())));
-            }
-            DeadLetter letter = letters.get(i);
-            Optional<TopicPartition> lane =
-                    committed
-                            .lane(letter.id().progress().lane())
-                            .filter(one -> one.start() <= letter.id().offset());
-            if (lane.isPresent()) {
-                BatchLocation place = committed.place(lane.get(), letter.id().offset());
-                int further = i + 1;
-                return new Finding.Logged<>(
-                        place.sequence(),
-                        (rows, event, moment) -> {
-                            add(letter, place, ((Sent) event).cause().parts().get(place.part()));
-                            return next(rows, letters, further);
-                        });
+    /** The index at a dead letter; empty if its message has expired. */
+    private static Optional<LaneIndex> index(Topics committed, DeadLetter.Id id) {
+        return committed
+                .lane(id.progress().lane())
+                .filter(lane -> lane.start() <= id.offset())
+                .map(lane -> committed.indexes.from(lane, id.offset(), 1));
+    }
+
+    private Page page(
+            MessageDecoder reader, List<DeadLetter> letters, List<Optional<LaneIndex>> indexes) {
+        List<Told> messages = new ArrayList<>();
+        for (int i = 0; i < letters.size(); i++) {
+            if (i == wanted.limit || !add(reader, letters.get(i), indexes.get(i), messages)) {
+                return new Page(messages, Optional.of(Long.toString(letters.get(i - 1).number())));
             }
         }
-        return found(Optional.empty());
+        return new Page(messages, Optional.empty());
     }
 
-    private void add(DeadLetter letter, BatchLocation place, Send.Part part) {
-        List<KeyedValue> contents = part.batch().messages(unpacker);
-        int index = (int) (letter.id().offset() - place.offset());
-        if (index < contents.size()) {
-            KeyedValue content = contents.get(index);
-            bytes += content.bytes();
-            messages.add(Told.of(letter, content));
-        }
-    }
-
-    private Finding<Topics> found(Optional<String> cursor) {
-        return new Finding.Found<>(Answer.done(new Page(List.copyOf(messages), cursor)));
+    /** Adds the message of a dead letter; false if the reader has no room for it. */
+    private static boolean add(
+            MessageDecoder reader,
+            DeadLetter letter,
+            Optional<LaneIndex> index,
+            List<Told> messages) {
+        long offset = letter.id().offset();
+        MessageDecoder.Visitor one =
+                (at, content) -> {
+                    if (at == offset) {
+                        messages.add(Told.of(letter, content));
+                    }
+                    return false;
+                };
+        return index.isEmpty() || reader.read(index.get(), offset, one) > offset;
     }
 }

@@ -1,33 +1,37 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.state.BatchLocation;
+import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.features.queue.topics.Sent;
+import io.windlass.features.queue.topics.MessageDecoder;
+import io.windlass.features.queue.topics.QueueLog;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.spi.queue.KeyedValue;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
-/** Reads messages of a partition, one batch of the log after the other; waits if there are none. */
+/** Reads messages of a partition on the log's worker; waits if there are none. */
 public final class ReadPartition implements Question<Topics> {
-    /** A read stops adding batches once it has this many bytes. */
+    /** A read stops adding messages once it has this many bytes. */
     private static final int BYTES_WANTED = 1 << 20;
+
+    /** The batches in memory that a search for a key looks at. */
+    private static final int SEARCHED_BATCHES = 4_096;
 
     private final ReadRequest request;
     private final Unpacker unpacker;
-    private final List<ReadMessage> messages = new ArrayList<>();
+
+    /** The offset to read from, once it is known. */
     private OptionalLong from = OptionalLong.empty();
-    private int bytes;
 
     ReadPartition(ReadRequest request, Unpacker unpacker) {
         this.request = request;
@@ -44,55 +48,64 @@ public final class ReadPartition implements Question<Topics> {
             return refused(QueueRejection.PARTITION_NOT_FOUND);
         }
         TopicPartition lane = committed.lane(topic.get(), request.partition());
-        long first = from.orElseGet(() -> request.from(committed, lane));
-        from = OptionalLong.of(first);
-        messages.clear();
-        bytes = 0;
-        return first > lane.end()
-                ? new Finding.Found<>(ahead(lane.end()))
-                : goOn(committed, lane, first);
+        if (from.isEmpty() && request.sinceAtNanos().isPresent()) {
+            return findTime(committed.indexes.since(lane, request.roundedSinceNanos()), now);
+        }
+        long first =
+                from.orElseGet(
+                        () ->
+                                OffsetType.resolve(
+                                        request.offset().orElse("earliest"),
+                                        lane.start(),
+                                        lane.end()));
+        if (first < lane.start() || first > lane.end()) {
+            return new Finding.Found<>(
+                    first < lane.start() ? expired(lane.start()) : ahead(lane.end()));
+        }
+        if (first == lane.end()) {
+            return found(committed, lane, List.of(), first);
+        }
+        int batches = request.key().isPresent() ? SEARCHED_BATCHES : request.limit();
+        LaneIndex index = committed.indexes.from(lane, first, batches);
+        return MessageDecoder.trace(unpacker, BYTES_WANTED, reader -> read(reader, index, first));
     }
 
-    private Finding<Topics> goOn(Topics committed, TopicPartition lane, long next) {
-        if (next < lane.start() && messages.isEmpty()) {
-            return new Finding.Found<>(expired(lane.start()));
-        }
-        boolean isFull = messages.size() >= request.limit() || bytes >= BYTES_WANTED;
-        if (next < lane.start() || next == lane.end() || isFull) {
-            return found(committed, lane, next);
-        }
-        BatchLocation place = committed.place(lane, next);
-        return new Finding.Logged<>(
-                place.sequence(),
-                (rows, event, moment) -> {
-                    Batch batch = Sent.batchAt(place, event);
-                    long behind = take(batch, place.offset(), next);
-                    return goOn(rows, rows.lane(lane.id()).orElse(lane), behind);
+    private Finding<Topics> findTime(LaneIndex index, Moment now) {
+        return QueueLog.trace(
+                log -> {
+                    long first =
+                            index.since(log, request.roundedSinceNanos())
+                                    .map(BatchLocation::offset)
+                                    .orElse(index.lane().end());
+                    return rows -> {
+                        long start =
+                                rows.lane(index.lane().id()).map(TopicPartition::start).orElse(0L);
+                        from = OptionalLong.of(Math.max(first, start));
+                        return ask(rows, now);
+                    };
                 });
     }
 
-    /**
-     * Collects the messages of {@code batch} from offset {@code next}; returns the offset to
-     * continue at.
-     */
-    private long take(Batch batch, long first, long next) {
-        List<KeyedValue> contents = batch.messages(unpacker);
-        for (int i = (int) (next - first); i < contents.size(); i++) {
-            if (messages.size() >= request.limit()) {
-                return first + i;
-            }
-            if (request.wants(contents.get(i))) {
-                messages.add(ReadMessage.of(request.partition(), first + i, contents.get(i)));
-            }
-            bytes += contents.get(i).bytes();
-        }
-        // Empty messages count too, or a search for a key would have no end.
-        bytes += Batch.HEAD + contents.size();
-        return first + batch.count();
+    private Function<Topics, Finding<Topics>> read(
+            MessageDecoder reader, LaneIndex index, long first) {
+        List<ReadMessage> messages = new ArrayList<>();
+        long next =
+                reader.read(
+                        index,
+                        first,
+                        (offset, content) -> {
+                            if (request.wants(content)) {
+                                messages.add(ReadMessage.of(request.partition(), offset, content));
+                            }
+                            return messages.size() < request.limit();
+                        });
+        return rows ->
+                found(rows, rows.lane(index.lane().id()).orElse(index.lane()), messages, next);
     }
 
-    private Finding<Topics> found(Topics committed, TopicPartition lane, long next) {
-        Answer answer = Answer.done(new Messages(List.copyOf(messages), next, lane.end()));
+    private Finding<Topics> found(
+            Topics committed, TopicPartition lane, List<ReadMessage> messages, long next) {
+        Answer answer = Answer.done(new Messages(messages, next, lane.end()));
         if (!messages.isEmpty() || next < lane.end() || request.waitMs() == 0) {
             return new Finding.Found<>(answer);
         }

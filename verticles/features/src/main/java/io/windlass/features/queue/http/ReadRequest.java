@@ -1,9 +1,6 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.TopicPartition;
-import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import java.nio.charset.StandardCharsets;
@@ -54,14 +51,8 @@ public record ReadRequest(
         return waitMs * NANOS_PER_MILLI;
     }
 
-    /** Resolves the requested start to an offset in {@code lane}. */
-    long from(Topics committed, TopicPartition lane) {
-        if (sinceAtNanos.isPresent()) {
-            return committed
-                    .placeSince(lane, sinceAtNanos.get() / NANOS_PER_MILLI * NANOS_PER_MILLI)
-                    .map(BatchLocation::offset)
-                    .orElse(lane.end());
-        }
-        return OffsetType.resolve(offset.orElse("earliest"), lane.start(), lane.end());
+    /** The requested time in whole milliseconds, as the index has it. */
+    long roundedSinceNanos() {
+        return sinceAtNanos.orElseThrow() / NANOS_PER_MILLI * NANOS_PER_MILLI;
     }
 }

@@ -1,26 +1,29 @@
 package io.windlass.features.queue.kafka;
 
 import io.windlass.features.queue.state.BatchLocation;
+import io.windlass.features.queue.state.IndexNode;
+import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.features.queue.topics.Sent;
+import io.windlass.features.queue.topics.QueueLog;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Reads the batches of one log for a fetch. The index chooses them first; then one pass reads them
@@ -34,12 +37,26 @@ final class FetchBatches implements Question<Topics> {
     private final List<Broker.Wanted> wanted;
     private final Broker.FetchLimits limits;
     private final Deque<Broker.Found> found = new ArrayDeque<>();
-    private final List<Copy> copies = new ArrayList<>();
+    private final List<Choice> choices = new ArrayList<>();
+    private int batches;
     private int bytes;
     private boolean isWaiting;
 
     /** A batch of the log, and its part of the answer. */
     private record Copy(BatchLocation from, ByteBuffer to) {}
+
+    /** The batches for one wanted partition. */
+    private static final class Choice {
+        private final Broker.Wanted wanted;
+        private final List<BatchLocation> places = new ArrayList<>();
+        private Optional<QueueRejection> refusal = Optional.empty();
+        private Optional<LaneIndex> index = Optional.empty();
+        private boolean hasMore;
+
+        Choice(Broker.Wanted wanted) {
+            this.wanted = wanted;
+        }
+    }
 
     private FetchBatches(int tenant, List<Broker.Wanted> wanted, Broker.FetchLimits limits) {
         this.tenant = tenant;
@@ -82,93 +99,113 @@ final class FetchBatches implements Question<Topics> {
 
     @Override
     public Finding<Topics> ask(Topics committed, Moment now) {
-        found.clear();
-        copies.clear();
+        choices.clear();
+        batches = 0;
         bytes = 0;
-        List<TopicPartition.Id> lanes = new ArrayList<>();
+        int room = BATCHES_MAX;
         for (Broker.Wanted one : wanted) {
-            Optional<TopicPartition> lane = committed.lane(tenant, one.lane());
-            lane.map(TopicPartition::id).ifPresent(lanes::add);
-            found.add(
-                    lane.isPresent()
-                            ? choose(committed, lane.get(), one)
-                            : refused(one, QueueRejection.PARTITION_NOT_FOUND));
+            Choice choice = choice(committed, one, room);
+            choices.add(choice);
+            room -= choice.index.map(LaneIndex::batches).orElse(0);
         }
+        List<LaneIndex> indexes = choices.stream().flatMap(one -> one.index.stream()).toList();
+        isWaiting = false;
+        if (indexes.stream().anyMatch(LaneIndex::isStored)) {
+            return QueueLog.trace(
+                    log -> {
+                        choices.forEach(choice -> choose(choice, log));
+                        return copy(log);
+                    });
+        }
+        choices.forEach(choice -> choose(choice, QueueLog.NO_NODES));
         isWaiting =
                 limits.waitNanos() > 0
                         && bytes < limits.bytesMin()
-                        && found.stream()
-                                .allMatch(one -> one.trouble().isEmpty() && !one.hasMore());
-        if (isWaiting) {
-            return new Finding.Awaited<>(
-                    committed.arrivals.in(lanes), limits.waitNanos(), Logs.DONE);
+                        && choices.stream().allMatch(one -> one.refusal.isEmpty() && !one.hasMore);
+        if (!isWaiting && batches > 0) {
+            return QueueLog.trace(this::copy);
         }
-        if (copies.isEmpty()) {
-            return new Finding.Found<>(Logs.DONE);
-        }
-        return new Finding.Traced<>(
-                log -> {
-                    copy(log);
-                    return rows -> new Finding.Found<>(Logs.DONE);
-                });
+        found.clear();
+        choices.forEach(choice -> found.add(found(choice, Broker.NOTHING)));
+        List<TopicPartition.Id> lanes = indexes.stream().map(index -> index.lane().id()).toList();
+        return isWaiting
+                ? new Finding.Awaited<>(committed.arrivals.in(lanes), limits.waitNanos(), Logs.DONE)
+                : new Finding.Found<>(Logs.DONE);
     }
 
-    private Broker.Found choose(Topics committed, TopicPartition lane, Broker.Wanted one) {
-        if (one.offset() < lane.start()) {
-            return refused(one, QueueRejection.OFFSET_EXPIRED);
+    private Choice choice(Topics committed, Broker.Wanted one, int room) {
+        Choice choice = new Choice(one);
+        Optional<TopicPartition> lane = committed.lane(tenant, one.lane());
+        if (lane.isEmpty()) {
+            choice.refusal = Optional.of(QueueRejection.PARTITION_NOT_FOUND);
+        } else if (one.offset() < lane.get().start()) {
+            choice.refusal = Optional.of(QueueRejection.OFFSET_EXPIRED);
+        } else if (one.offset() > lane.get().end()) {
+            choice.refusal = Optional.of(QueueRejection.OFFSET_AHEAD);
+        } else {
+            choice.index = Optional.of(committed.indexes.from(lane.get(), one.offset(), room));
         }
-        if (one.offset() > lane.end()) {
-            return refused(one, QueueRejection.OFFSET_AHEAD);
+        return choice;
+    }
+
+    private void choose(Choice choice, IndexNode.Reader nodes) {
+        if (choice.index.isEmpty()) {
+            return;
         }
-        List<BatchLocation> places = new ArrayList<>();
+        LaneIndex index = choice.index.get();
+        long offset = choice.wanted.offset();
+        choice.hasMore = offset < index.lane().end();
+        if (bytes > 0 && (bytes >= limits.bytesMax() || batches >= BATCHES_MAX)) {
+            return;
+        }
         int before = bytes;
-        boolean[] hasMore = new boolean[1];
-        committed.walk(
-                lane,
-                one.offset(),
+        choice.hasMore = index.isPartial();
+        index.walk(
+                nodes,
+                offset,
                 place -> {
                     int after = bytes + place.bytes();
                     boolean fits =
                             after <= limits.bytesMax()
-                                    && after - before <= one.bytesMax()
-                                    && copies.size() + places.size() < BATCHES_MAX;
+                                    && after - before <= choice.wanted.bytesMax()
+                                    && batches < BATCHES_MAX;
                     if (!fits && bytes > 0) {
-                        hasMore[0] = true;
+                        choice.hasMore = true;
                         return false;
                     }
                     bytes = after;
-                    return places.add(place);
+                    batches++;
+                    return choice.places.add(place);
                 });
-        ByteBuffer batches = ByteBuffer.allocate(bytes - before);
-        int at = 0;
-        for (BatchLocation place : places) {
-            copies.add(new Copy(place, batches.slice(at, place.bytes())));
-            at += place.bytes();
+    }
+
+    private Function<Topics, Finding<Topics>> copy(QueueLog log) {
+        List<Copy> copies = new ArrayList<>();
+        found.clear();
+        for (Choice choice : choices) {
+            ByteBuffer all =
+                    ByteBuffer.allocate(
+                            choice.places.stream().mapToInt(BatchLocation::bytes).sum());
+            int at = 0;
+            for (BatchLocation place : choice.places) {
+                copies.add(new Copy(place, all.slice(at, place.bytes())));
+                at += place.bytes();
+            }
+            found.add(found(choice, all));
         }
+        copies.sort(Comparator.comparingLong(copy -> copy.from.sequence()));
+        copies.forEach(copy -> log.batch(copy.from).copyTo(copy.to, copy.from.offset()));
+        return rows -> new Finding.Found<>(Logs.DONE);
+    }
+
+    private static Broker.Found found(Choice choice, ByteBuffer batches) {
+        Optional<TopicPartition> lane = choice.index.map(LaneIndex::lane);
         return new Broker.Found(
-                one, Optional.empty(), lane.start(), lane.end(), batches, hasMore[0]);
-    }
-
-    private static Broker.Found refused(Broker.Wanted one, QueueRejection why) {
-        return new Broker.Found(one, Optional.of(why.code()), -1, -1, Broker.NOTHING, false);
-    }
-
-    private void copy(LoggedEvents<Topics> log) {
-        Map<Long, List<Copy>> byEvent = new TreeMap<>();
-        for (Copy copy : copies) {
-            byEvent.computeIfAbsent(copy.from.sequence(), none -> new ArrayList<>()).add(copy);
-        }
-        byEvent.forEach(
-                (sequence, all) ->
-                        log.readOn(
-                                sequence,
-                                1,
-                                type -> false,
-                                logged -> {
-                                    for (Copy copy : all) {
-                                        Sent.batchAt(copy.from, logged.event())
-                                                .copyTo(copy.to, copy.from.offset());
-                                    }
-                                }));
+                choice.wanted,
+                choice.refusal.map(QueueRejection::code),
+                lane.map(TopicPartition::start).orElse(-1L),
+                lane.map(TopicPartition::end).orElse(-1L),
+                batches,
+                choice.hasMore);
     }
 }

@@ -1,11 +1,10 @@
 package io.windlass.features.queue.kafka;
 
 import io.windlass.features.queue.batch.Batch;
-import io.windlass.features.queue.state.BatchLocation;
+import io.windlass.features.queue.batch.BatchException;
+import io.windlass.features.queue.batch.RecordBatchReader;
 import io.windlass.features.queue.state.Logs;
-import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.NumberProducer;
 import io.windlass.features.queue.topics.PutTopic;
@@ -17,6 +16,7 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -26,7 +26,11 @@ import java.util.function.Function;
 /** Topics as Kafka's clients see them. */
 public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
 
-    private static final String UNSOUND = "unsound-batch";
+    private final Unpacker unpacker;
+
+    public KafkaBroker(Unpacker unpacker) {
+        this.unpacker = unpacker;
+    }
 
     @Override
     public Plan<Topics> topics(
@@ -91,7 +95,13 @@ public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
                             + " fit");
         }
         if (!sent.isSound()) {
-            return Read.bad(UNSOUND, "", "the bytes are not a record batch of version 2");
+            return Read.bad(
+                    BatchException.UNSOUND, "", "the bytes are not a record batch of version 2");
+        }
+        try {
+            RecordBatchReader.check(sent, unpacker);
+        } catch (BatchException unreadable) {
+            return new Read.Bad<>(unreadable.refusal());
         }
         Send.Part part = new Send.Part(lane.partition(), Optional.empty(), 0, List.of(), sent);
         Topic.Id topic = new Topic.Id(tenant, lane.topic());
@@ -107,40 +117,7 @@ public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
     @Override
     public Plan<Topics> offsets(
             int tenant, List<TimedOffset> wanted, Consumer<List<TimedOffset>> receiver) {
-        return count ->
-                new Logs(tenant, count)
-                        .lookUp(
-                                wanted,
-                                one -> one.lane().topic(),
-                                (rows, one) -> offset(rows, tenant, one),
-                                found -> Logs.tell(receiver, found));
-    }
-
-    private static TimedOffset offset(Topics committed, int tenant, TimedOffset wanted) {
-        Optional<TopicPartition> found = committed.lane(tenant, wanted.lane());
-        Function<Long, TimedOffset> at =
-                offset ->
-                        new TimedOffset(wanted.lane(), wanted.timeMillis(), offset, trouble(found));
-        if (found.isEmpty()) {
-            return at.apply(-1L);
-        }
-        TopicPartition lane = found.get();
-        if (wanted.timeMillis() == EARLIEST) {
-            return at.apply(lane.start());
-        }
-        return wanted.timeMillis() < 0
-                ? at.apply(lane.end())
-                : at.apply(
-                        committed
-                                .placeSince(lane, BatchLocation.nanos(wanted.timeMillis()))
-                                .map(BatchLocation::offset)
-                                .orElse(-1L));
-    }
-
-    private static Optional<String> trouble(Optional<?> found) {
-        return found.isPresent()
-                ? Optional.empty()
-                : Optional.of(QueueRejection.PARTITION_NOT_FOUND.code());
+        return count -> FindOffsets.inAll(new Logs(tenant, count), wanted, receiver);
     }
 
     @Override

@@ -5,6 +5,8 @@ import io.windlass.base.wire.Source;
 import io.windlass.features.queue.batch.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The places of consecutive batches, packed since there is one for each batch that is kept.
@@ -23,7 +25,7 @@ record BatchLocations(ByteBuffer packed) {
     static final int MAX = 64;
 
     private static final int HEAD = 8;
-    private static final int SIZE = 22;
+    static final int SIZE = 22;
     private static final int BYTES = 4;
     private static final int SEQUENCE = 8;
     private static final int TIME = 14;
@@ -70,6 +72,10 @@ record BatchLocations(ByteBuffer packed) {
                 packed.getShort(at + PART) & LOW_16,
                 packed.getInt(at + BYTES),
                 get48(at + TIME) * BatchLocation.NANOS_PER_MILLI);
+    }
+
+    List<BatchLocation> all() {
+        return IntStream.range(0, count()).mapToObj(this::at).toList();
     }
 
     long offset(int index) {

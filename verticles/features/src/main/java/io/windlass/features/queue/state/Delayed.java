@@ -4,8 +4,8 @@ import io.windlass.kernel.record.RecordTable;
 import java.util.Optional;
 
 /**
- * A message scheduled for later delivery. Its bytes are already in the log; the row lives as long
- * as the message, so that this part of the log is retained.
+ * A message scheduled for later delivery. Its bytes are already in the log; the row lives until the
+ * message is trimmed or its page of the index is stored.
  *
  * @param bytes the size of its batch
  * @param sentId the {@code message_id} it came with, if any
@@ -23,5 +23,9 @@ public record Delayed(
     }
 
     /** Identifies the message by its event's sequence and its batch index in that event. */
-    public record Id(long sequence, int part) {}
+    public record Id(long sequence, int part) {
+        static Id of(BatchLocation place) {
+            return new Id(place.sequence(), place.part());
+        }
+    }
 }

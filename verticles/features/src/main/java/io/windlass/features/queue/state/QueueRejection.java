@@ -56,7 +56,16 @@ public enum QueueRejection implements Rejection {
             1_817,
             409,
             Retry.NEVER,
-            "Another consumer uses this member id with a different subscription");
+            "Another consumer uses this member id with a different subscription"),
+
+    /**
+     * A compressed message that was stored with more memory, or unchecked by an earlier version.
+     */
+    MESSAGE_TOO_LARGE(
+            1_818,
+            413,
+            Retry.NEVER,
+            "The message is too large for HTTP: use a Kafka client, or raise batches in memory.parts");
 
     private final Terms terms;
 

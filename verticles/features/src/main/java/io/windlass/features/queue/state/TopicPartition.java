@@ -6,7 +6,7 @@ import io.windlass.kernel.record.RecordTable;
  * One partition of a topic: its offset range and its index pages. There is no row before the first
  * message.
  *
- * @param firstPage the number of its oldest page
+ * @param firstPage the number of its oldest page in memory
  * @param lastPage the number of its newest one
  * @param start the oldest offset that is kept
  * @param end the offset that the next message gets
@@ -52,6 +52,11 @@ public record TopicPartition(
         return new TopicPartition(new Id(topic.number(), partition), 0, 0, 0, 0, 0, keeping, NEVER);
     }
 
+    /** The number of pages in memory before the newest one. */
+    public long fullPages() {
+        return lastPage - firstPage;
+    }
+
     boolean isEmpty() {
         return start == end;
     }
@@ -73,8 +78,8 @@ public record TopicPartition(
                 : more.due(dueAtNanos, 0);
     }
 
-    /** Returns a copy without the oldest batch, whose size is {@code gone} bytes. */
-    TopicPartition trimmed(long page, long first, int gone) {
+    /** Returns a copy that begins at a later page and offset, without {@code gone} bytes. */
+    TopicPartition trimmed(long page, long first, long gone) {
         return new TopicPartition(
                 id, page, lastPage, first, end, bytes - gone, keeping, dueAtNanos);
     }

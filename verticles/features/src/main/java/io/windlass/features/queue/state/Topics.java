@@ -8,7 +8,6 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -25,7 +24,8 @@ public final class Topics {
                                     Delayed.ROWS,
                                     Producer.ROWS,
                                     DeadLetter.ROWS),
-                            ConsumerGroups.TABLES.stream())
+                            Stream.concat(
+                                    ConsumerGroups.TABLES.stream(), Stream.of(StoredIndex.ROWS)))
                     .toList();
 
     private static final int TRIMMED_MAX = 4_096;
@@ -44,6 +44,7 @@ public final class Topics {
             new LongPolls<>(TopicPartition::id);
     public final ConsumerGroups readers;
     public final DeadLetters deadLetters;
+    public final Indexes indexes;
     public final OrphanSearch orphans = new OrphanSearch(this);
 
     private final Records<Integer, Counter> counters;
@@ -54,9 +55,11 @@ public final class Topics {
         this.topics = Topic.ROWS.in(source);
         this.counters = Counter.ROWS.in(source);
         this.lanes = TopicPartition.ROWS.in(source);
-        this.pages = IndexPage.ROWS.in(source);
+
         this.sentIds = SentId.ROWS.in(source);
         this.delayed = Delayed.ROWS.in(source);
+        this.indexes = new Indexes(source, lanes, delayed);
+        this.pages = indexes.pages;
         this.producers = Producer.ROWS.in(source);
         this.producersByUse = producers.sortedBy(Producer::usedAtNanos);
         this.byNumber = topics.sortedBy(Topic::number);
@@ -97,7 +100,7 @@ public final class Topics {
             used(Counter.CHANGES, next(Counter.CHANGES));
         }
         TopicPartition.Keeping keeping = TopicPartition.Keeping.of(topic.terms().retention());
-        lanes(topic).forEach(lane -> lanes.put(lane.with(keeping, oldest(lane))));
+        lanes(topic).forEach(lane -> lanes.put(lane.with(keeping, indexes.oldest(lane))));
         topics.put(topic);
     }
 
@@ -113,7 +116,7 @@ public final class Topics {
                 }
                 lanes.remove(lane.id());
             } else {
-                lanes.put(lane.with(lane.keeping().deleted(), oldest(lane)));
+                lanes.put(lane.with(lane.keeping().deleted(), indexes.oldest(lane)));
             }
         }
     }
@@ -199,85 +202,16 @@ public final class Topics {
         }
     }
 
-    /** Locates the batch that holds {@code offset}, which must be within the lane. */
-    public BatchLocation place(TopicPartition lane, long offset) {
-        BatchLocations places = places(lane, pageHolding(lane, offset));
-        return places.at(places.holding(offset));
-    }
-
     /**
-     * Visits the batches from the one that holds {@code offset} on, until the visitor says false.
-     */
-    public void walk(TopicPartition lane, long offset, Predicate<BatchLocation> visitor) {
-        if (offset >= lane.end()) {
-            return;
-        }
-        for (long page = pageHolding(lane, offset); page <= lane.lastPage(); page++) {
-            BatchLocations places = places(lane, page);
-            for (int i = places.holding(offset); i < places.count(); i++) {
-                if (!visitor.test(places.at(i))) {
-                    return;
-                }
-            }
-        }
-    }
-
-    /** Locates the first batch appended at or after {@code timeNanos}, if any. */
-    public Optional<BatchLocation> placeSince(TopicPartition lane, long timeNanos) {
-        if (lane.isEmpty()) {
-            return Optional.empty();
-        }
-        long low = lane.firstPage();
-        long high = lane.lastPage();
-        while (low < high) {
-            long middle = (low + high) >>> 1;
-            BatchLocations places = places(lane, middle);
-            if (places.at(places.count() - 1).timeNanos() < timeNanos) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        BatchLocations places = places(lane, low);
-        return IntStream.range(0, places.count())
-                .mapToObj(places::at)
-                .filter(place -> place.timeNanos() >= timeNanos && place.offset() >= lane.start())
-                .findFirst();
-    }
-
-    private long pageHolding(TopicPartition lane, long offset) {
-        long low = lane.firstPage();
-        long high = lane.lastPage();
-        while (low < high) {
-            long middle = (low + high + 1) >>> 1;
-            if (places(lane, middle).offset(0) <= offset) {
-                low = middle;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return low;
-    }
-
-    private BatchLocations places(TopicPartition lane, long page) {
-        return pages.find(IndexPage.Id.of(lane.id(), page)).orElseThrow().places();
-    }
-
-    /** The oldest batch of a lane, which lies in its first page. */
-    private BatchLocation oldest(TopicPartition lane) {
-        if (lane.isEmpty()) {
-            return BatchLocation.NONE;
-        }
-        BatchLocations places = places(lane, lane.firstPage());
-        return places.at(places.holding(lane.start()));
-    }
-
-    /**
-     * Returns the lane's start offset after dropping up to {@link #TRIMMED_MAX} expired batches.
+     * Returns the lane's start offset after dropping up to {@link #TRIMMED_MAX} expired batches. A
+     * stored index is trimmed by {@link Indexes#trim} instead.
      */
     public long expiredBefore(TopicPartition lane, long nowNanos) {
+        if (indexes.isStored(lane)) {
+            return lane.start();
+        }
         TopicPartition left = lane;
-        for (int i = 0; i < TRIMMED_MAX && left.hasExpired(oldest(left), nowNanos); i++) {
+        for (int i = 0; i < TRIMMED_MAX && left.hasExpired(indexes.oldest(left), nowNanos); i++) {
             left = withoutOldest(left);
         }
         return left.start();
@@ -290,22 +224,15 @@ public final class Topics {
     public void trim(TopicPartition lane, long start) {
         TopicPartition left = lane;
         while (left.start() < start) {
-            BatchLocation gone = oldest(left);
-            Delayed.Id late = new Delayed.Id(gone.sequence(), gone.part());
-            if (delayed.contains(late)) {
-                delayed.remove(late);
-            }
+            indexes.forgetDelayed(indexes.oldest(left));
             left = withoutOldest(left);
         }
         boolean isOver = left.isEmpty() && left.keeping().isDeleted();
-        long firstLeft = isOver ? left.lastPage() + 1 : left.firstPage();
-        for (long page = lane.firstPage(); page < firstLeft; page++) {
-            pages.remove(IndexPage.Id.of(lane.id(), page));
-        }
+        indexes.removePages(lane, isOver ? left.lastPage() + 1 : left.firstPage());
         if (isOver) {
             lanes.remove(lane.id());
         } else {
-            lanes.put(left.with(left.keeping(), oldest(left)));
+            lanes.put(left.with(left.keeping(), indexes.oldest(left)));
         }
     }
 
@@ -321,7 +248,7 @@ public final class Topics {
         lanes.forEach(
                 lane -> {
                     if (!lane.isEmpty()) {
-                        oldest[0] = Math.min(oldest[0], oldest(lane).sequence());
+                        oldest[0] = Math.min(oldest[0], indexes.oldest(lane).sequence());
                     }
                 });
         return oldest[0];
@@ -329,7 +256,7 @@ public final class Topics {
 
     private TopicPartition withoutOldest(TopicPartition lane) {
         long page = lane.firstPage();
-        BatchLocations places = places(lane, page);
+        BatchLocations places = indexes.places(lane, page);
         int index = places.holding(lane.start());
         int bytes = places.at(index).bytes();
         if (index + 1 < places.count()) {
@@ -337,6 +264,6 @@ public final class Topics {
         }
         return page == lane.lastPage()
                 ? lane.trimmed(page, lane.end(), bytes)
-                : lane.trimmed(page + 1, places(lane, page + 1).offset(0), bytes);
+                : lane.trimmed(page + 1, indexes.places(lane, page + 1).offset(0), bytes);
     }
 }

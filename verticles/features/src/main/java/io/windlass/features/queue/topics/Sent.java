@@ -1,6 +1,5 @@
 package io.windlass.features.queue.topics;
 
-import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.Delayed;
 import io.windlass.features.queue.state.QueueEvent;
@@ -13,7 +12,6 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Map;
@@ -112,10 +110,5 @@ public record Sent(Send cause, List<Put> puts) implements QueueEvent {
                 out.number("offset", offset);
             }
         };
-    }
-
-    /** The batch at {@code place}; {@code event} is the one with its sequence. */
-    public static Batch batchAt(BatchLocation place, Event<Topics> event) {
-        return ((Sent) event).cause().parts().get(place.part()).batch();
     }
 }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.base.wire.Hashes;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import io.windlass.kernel.spi.queue.Unpacker;
@@ -31,6 +30,7 @@ class BatchTest {
         List<KeyedValue> messages = messages(new Random(seed));
         Batch batch = BatchWriter.write(messages);
         assertTrue(batch.isSound());
+        assertEquals("", check(batch));
         assertEquals(messages, read(batch));
     }
 
@@ -51,18 +51,47 @@ class BatchTest {
         assertTrue(changed(Batch.MAX_TIME, 1).isSound());
         assertFalse(changed(Batch.ATTRIBUTES + 1, 0x20).isSound(), "a control batch");
         assertFalse(changed(Batch.ATTRIBUTES + 1, 7).isSound(), "an unknown codec");
-        assertFalse(changed(Batch.HEAD, 2).isSound(), "a record of the wrong length");
+        assertEquals(
+                "invalid-record", check(changed(Batch.HEAD, 2)), "a record of the wrong length");
+    }
+
+    @Test
+    void aCompressedBatchMustHoldTheRecordsThatItAnnounces() {
+        Batch three = Batches.of(3, 50_000, 2);
+
+        assertEquals("", check(Batches.gzipped(three, 3)));
+        assertEquals("invalid-record", check(Batches.gzipped(three, 1)));
+        assertEquals("invalid-record", check(Batches.gzipped(three, 1_000)));
+        assertEquals("unsound-batch", check(Batches.changed(three, Batch.ATTRIBUTES + 1, 1)));
+        assertEquals("invalid-record", check(Batches.gzipped(Batches.of(1, 0, 10_001), 1)));
+    }
+
+    @Test
+    void aBatchOrAMessageThatExpandsTooFarIsRefused() {
+        assertEquals("", check(Batches.gzipped(Batches.of(16, 1_000_000, 0), 16)));
+        assertEquals("command-too-large", check(Batches.gzipped(Batches.of(17, 1_000_000, 0), 17)));
+        assertEquals("command-too-large", check(Batches.gzipped(Batches.of(1, 3_000_000, 0), 1)));
+    }
+
+    /** The code of the refusal; empty if there is none. */
+    private static String check(Batch batch) {
+        Unpacker unpacker = Batches.unpacker(4_000_000);
+        try {
+            RecordBatchReader.check(batch, unpacker);
+            return "";
+        } catch (BatchException refused) {
+            return refused.refusal().code();
+        } finally {
+            assertEquals(0, unpacker.memory().used());
+        }
     }
 
     private static Batch changed(int index, int value) {
-        byte[] bytes = Bytes.array(BatchWriter.write(messages(new Random(1))).bytes());
-        bytes[index] = (byte) value;
-        int crc = Hashes.crc32c(bytes, Batch.ATTRIBUTES, bytes.length - Batch.ATTRIBUTES);
-        return new Batch(ByteBuffer.wrap(bytes).putInt(Batch.CRC, crc));
+        return Batches.changed(BatchWriter.write(messages(new Random(1))), index, value);
     }
 
     private static List<KeyedValue> read(Batch batch) {
-        return batch.messages(Unpacker.NONE);
+        return Batches.messages(batch);
     }
 
     private static List<KeyedValue> messages(Random random) {

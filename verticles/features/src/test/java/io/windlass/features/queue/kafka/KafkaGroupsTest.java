@@ -32,7 +32,7 @@ class KafkaGroupsTest {
     private static final ByteBuffer BYTES = ByteBuffer.allocate(4);
     private static final int PATIENCE_MILLIS = 10_000;
 
-    private final KafkaBroker broker = new KafkaBroker();
+    private final KafkaBroker broker = new KafkaBroker(Unpacker.NONE);
     private final CalledFeature<Topics> queue =
             new CalledFeature<>(new QueueFeature(Unpacker.NONE));
     private final LiveRun<Topics> run = queue.live();

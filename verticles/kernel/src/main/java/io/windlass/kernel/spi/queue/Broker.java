@@ -84,7 +84,8 @@ public interface Broker<S> extends ReaderGroups<S> {
     Verb.Intent<S> removeTopic(int tenant, String topic);
 
     /**
-     * Adds a record batch. Its answer has the member {@code results} with the {@code offset}.
+     * Adds a record batch. Its answer has the member {@code results} with the {@code offset}. The
+     * call checks every record, so a compressed batch needs a worker.
      *
      * @return the command, or an error if {@code batch} is not a valid record batch
      */

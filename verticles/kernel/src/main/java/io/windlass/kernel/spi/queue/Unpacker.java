@@ -1,18 +1,45 @@
 package io.windlass.kernel.spi.queue;
 
+import io.windlass.kernel.ports.MemoryPool;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.Optional;
 
-/** Decompresses client data in formats that the JDK does not support. */
-@FunctionalInterface
+/** Decompresses the records of Kafka's batches, within a part of the memory budget. Any thread. */
 public interface Unpacker {
+    /** The most bytes that the records of one batch may have once they are decompressed. */
+    int BYTES_MAX = 16 << 20;
+
     /** Supports no codec. */
-    Unpacker NONE = (codec, packed) -> Optional.empty();
+    Unpacker NONE = new Plain(new MemoryPool("batches", 4L * BYTES_MAX));
 
     /**
-     * The decompressed bytes; empty if the input is invalid or the output too large.
+     * Opens a stream of the decompressed bytes.
      *
      * @param codec its number in Kafka's record batches
      */
-    Optional<ByteBuffer> unpack(int codec, ByteBuffer packed);
+    InputStream open(int codec, ByteBuffer packed) throws IOException;
+
+    /**
+     * The memory that {@link #open} will take, judged from the headers in {@code packed}.
+     *
+     * @throws IOException if those headers are damaged
+     */
+    long bufferBytes(int codec, ByteBuffer packed) throws IOException;
+
+    /** The memory for buffers and for decoded messages. */
+    MemoryPool memory();
+
+    /** An unpacker for batches without compression. */
+    record Plain(MemoryPool memory) implements Unpacker {
+        @Override
+        public InputStream open(int codec, ByteBuffer packed) throws IOException {
+            throw new IOException("no codec " + codec);
+        }
+
+        @Override
+        public long bufferBytes(int codec, ByteBuffer packed) {
+            return 0;
+        }
+    }
 }

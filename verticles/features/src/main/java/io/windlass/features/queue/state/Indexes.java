@@ -1,0 +1,215 @@
+package io.windlass.features.queue.state;
+
+import io.windlass.features.queue.batch.Bytes;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** The indexes of all lanes: the newest pages in memory, and the older ones in the log. */
+public final class Indexes {
+    final Records<IndexPage.Id, IndexPage> pages;
+    private final Records<TopicPartition.Id, StoredIndex> stored;
+    private final Records<TopicPartition.Id, TopicPartition> lanes;
+    private final SortedRecords<TopicPartition> lanesByFullPages;
+    private final Records<Delayed.Id, Delayed> delayed;
+
+    /** A node that is about to be stored, with its content. */
+    public record NewNode(IndexNode node, IndexNode.Content content) {}
+
+    Indexes(
+            TableSource source,
+            Records<TopicPartition.Id, TopicPartition> lanes,
+            Records<Delayed.Id, Delayed> delayed) {
+        this.pages = IndexPage.ROWS.in(source);
+        this.stored = StoredIndex.ROWS.in(source);
+        this.lanes = lanes;
+        this.lanesByFullPages = lanes.sortedBy(TopicPartition::fullPages);
+        this.delayed = delayed;
+    }
+
+    /** Whether any lane has a part of its index in the log. */
+    public boolean hasStored() {
+        return stored.count() > 0;
+    }
+
+    /** Whether a part of the lane's index is in the log. */
+    public boolean isStored(TopicPartition lane) {
+        return stored.contains(lane.id());
+    }
+
+    /**
+     * The index from {@code offset} on, which must not be before the lane's start. It may end
+     * before the lane does.
+     *
+     * @param batches the number of batches after which no further page is copied
+     */
+    public LaneIndex from(TopicPartition lane, long offset, int batches) {
+        if (offset >= lane.end()) {
+            return new LaneIndex(lane, Optional.empty(), List.of(), false);
+        }
+        List<BatchLocations> some = new ArrayList<>();
+        int count = 0;
+        long page = pageHolding(lane, offset);
+        for (; page <= lane.lastPage() && (some.isEmpty() || count < batches); page++) {
+            BatchLocations places = places(lane, page);
+            some.add(places);
+            count += places.count() - places.holding(offset);
+        }
+        boolean isOlder = offset < some.get(0).offset(0);
+        return new LaneIndex(
+                lane,
+                isOlder ? stored.find(lane.id()) : Optional.empty(),
+                some,
+                page <= lane.lastPage());
+    }
+
+    /** The part of the index that has the first batch appended at or after {@code timeNanos}. */
+    public LaneIndex since(TopicPartition lane, long timeNanos) {
+        if (lane.isEmpty()
+                || stored.find(lane.id())
+                        .filter(index -> index.newest().lastAtNanos() >= timeNanos)
+                        .isPresent()) {
+            return from(lane, lane.start(), 1);
+        }
+        long low = lane.firstPage();
+        long high = lane.lastPage();
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            BatchLocations places = places(lane, middle);
+            if (places.at(places.count() - 1).timeNanos() < timeNanos) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return from(lane, Math.max(lane.start(), places(lane, low).offset(0)), 1);
+    }
+
+    /**
+     * The sequence of the event with the message at {@code offset}; an estimate in the stored part.
+     */
+    public long sequenceNear(TopicPartition lane, long offset) {
+        BatchLocations places = places(lane, pageHolding(lane, offset));
+        if (offset >= places.offset(0)) {
+            return places.at(places.holding(offset)).sequence();
+        }
+        return stored.find(lane.id()).orElseThrow().roots().stream()
+                .filter(root -> root.end() > offset)
+                .findFirst()
+                .orElseThrow()
+                .sequenceNear(offset);
+    }
+
+    /** The committed lanes with enough full pages for a node. */
+    public List<TopicPartition> crowded(int limit) {
+        return lanesByFullPages.between(IndexNode.PAGES, Long.MAX_VALUE, limit);
+    }
+
+    /** The node that the event at {@code sequence} should store for a lane, if any. */
+    public Optional<NewNode> next(TopicPartition lane, long sequence) {
+        if (lane.fullPages() < IndexNode.PAGES || lane.keeping().isDeleted()) {
+            return Optional.empty();
+        }
+        List<IndexNode> children =
+                stored.find(lane.id()).map(StoredIndex::mergeable).orElse(List.of());
+        if (!children.isEmpty()) {
+            return Optional.of(
+                    new NewNode(
+                            IndexNode.ofChildren(sequence, children),
+                            new IndexNode.Content(List.of(), children)));
+        }
+        List<BatchLocations> oldest =
+                LongStream.range(0, IndexNode.PAGES)
+                        .mapToObj(page -> places(lane, lane.firstPage() + page))
+                        .toList();
+        List<BatchLocation> places = all(oldest);
+        long end = places(lane, lane.firstPage() + IndexNode.PAGES).offset(0);
+        boolean hasDelayed = places.stream().map(Delayed.Id::of).anyMatch(delayed::contains);
+        List<Bytes> packed = oldest.stream().map(page -> new Bytes(page.packed())).toList();
+        return Optional.of(
+                new NewNode(
+                        IndexNode.ofPlaces(sequence, places, end, hasDelayed),
+                        new IndexNode.Content(packed, List.of())));
+    }
+
+    /** Replaces pages or roots by the node that holds them. */
+    public void store(TopicPartition lane, NewNode made) {
+        List<BatchLocation> places = all(made.content.places());
+        stored.put(stored.find(lane.id()).orElseGet(() -> begin(lane, places)).with(made.node));
+        if (made.node.hasDelayed()) {
+            places.forEach(this::forgetDelayed);
+        }
+        long firstLeft = lane.firstPage() + made.content.pages().size();
+        removePages(lane, firstLeft);
+        lanes.put(lane.trimmed(firstLeft, lane.start(), 0));
+    }
+
+    private static StoredIndex begin(TopicPartition lane, List<BatchLocation> places) {
+        int trimmed = (int) places.stream().filter(place -> place.offset() < lane.start()).count();
+        long bytes = places.stream().limit(trimmed).mapToLong(BatchLocation::bytes).sum();
+        return new StoredIndex(lane.id(), places.get(trimmed), bytes, List.of());
+    }
+
+    /** Removes batches of the stored part. */
+    public void trim(TopicPartition lane, LaneIndex.Expiry expiry) {
+        stored.find(lane.id())
+                .orElseThrow()
+                .from(expiry.first(), expiry.bytes())
+                .ifPresentOrElse(stored::put, () -> stored.remove(lane.id()));
+        lanes.put(
+                lane.trimmed(lane.firstPage(), expiry.first().offset(), expiry.bytes())
+                        .with(lane.keeping(), expiry.first()));
+    }
+
+    /** Removes the row of a batch that was delayed. */
+    void forgetDelayed(BatchLocation place) {
+        if (delayed.contains(Delayed.Id.of(place))) {
+            delayed.remove(Delayed.Id.of(place));
+        }
+    }
+
+    /** Removes the pages of a lane before the page {@code end}. */
+    void removePages(TopicPartition lane, long end) {
+        for (long page = lane.firstPage(); page < end; page++) {
+            pages.remove(IndexPage.Id.of(lane.id(), page));
+        }
+    }
+
+    /** The oldest batch of a lane. */
+    BatchLocation oldest(TopicPartition lane) {
+        if (lane.isEmpty()) {
+            return BatchLocation.NONE;
+        }
+        BatchLocations places = places(lane, lane.firstPage());
+        return lane.start() < places.offset(0)
+                ? stored.find(lane.id()).orElseThrow().oldest()
+                : places.at(places.holding(lane.start()));
+    }
+
+    BatchLocations places(TopicPartition lane, long page) {
+        return pages.find(IndexPage.Id.of(lane.id(), page)).orElseThrow().places();
+    }
+
+    /** The page with {@code offset}, or the first one if the offset is in the stored part. */
+    private long pageHolding(TopicPartition lane, long offset) {
+        long low = lane.firstPage();
+        long high = lane.lastPage();
+        while (low < high) {
+            long middle = (low + high + 1) >>> 1;
+            if (places(lane, middle).offset(0) <= offset) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    private static List<BatchLocation> all(List<BatchLocations> pages) {
+        return pages.stream().flatMap(page -> page.all().stream()).toList();
+    }
+}

@@ -1,0 +1,150 @@
+package io.windlass.features.queue.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** An immutable part of a lane's index, which a worker can read: its stored part and some pages. */
+public final class LaneIndex {
+    private final TopicPartition lane;
+    private final Optional<StoredIndex> stored;
+    private final List<BatchLocations> pages;
+    private final boolean isPartial;
+
+    /**
+     * The batches that retention removes from the stored part.
+     *
+     * @param first the first batch that stays
+     * @param bytes the size of those before it
+     */
+    public record Expiry(BatchLocation first, long bytes) {}
+
+    LaneIndex(
+            TopicPartition lane,
+            Optional<StoredIndex> stored,
+            List<BatchLocations> pages,
+            boolean isPartial) {
+        this.isPartial = isPartial;
+        this.lane = lane;
+        this.stored = stored;
+        this.pages = pages;
+    }
+
+    public TopicPartition lane() {
+        return lane;
+    }
+
+    /** Whether a walk needs the log. */
+    public boolean isStored() {
+        return stored.isPresent();
+    }
+
+    /** Whether the lane has batches after the last page. */
+    public boolean isPartial() {
+        return isPartial;
+    }
+
+    /** The number of batches in its pages. */
+    public int batches() {
+        return pages.stream().mapToInt(BatchLocations::count).sum();
+    }
+
+    /**
+     * Visits the batches from the one that holds {@code offset} on, until the visitor says false.
+     */
+    public void walk(IndexNode.Reader reader, long offset, Predicate<BatchLocation> visitor) {
+        walk(reader, node -> node.end() <= offset, offset, visitor);
+    }
+
+    /** Locates the first batch that was appended at or after {@code timeNanos}, if any. */
+    public Optional<BatchLocation> since(IndexNode.Reader reader, long timeNanos) {
+        List<BatchLocation> found = new ArrayList<>();
+        walk(
+                reader,
+                node -> node.end() <= lane.start() || node.lastAtNanos() < timeNanos,
+                lane.start(),
+                place -> place.timeNanos() < timeNanos || !found.add(place));
+        return found.stream().findFirst();
+    }
+
+    /**
+     * Applies the retention to the stored part. It reads only the nodes on the way to the new
+     * start.
+     */
+    public Expiry expiry(IndexNode.Reader reader, long nowNanos) {
+        StoredIndex index = stored.orElseThrow();
+        TopicPartition.Keeping keeping = lane.keeping();
+        long all = lane.bytes() + index.trimmedBytes();
+        long[] left = {all};
+        Predicate<IndexNode> isGone =
+                node -> {
+                    boolean goes =
+                            keeping.isDeleted()
+                                    || node.end() <= lane.start()
+                                    || node.lastAtNanos() + keeping.nanos() <= nowNanos
+                                    || left[0] - node.bytes() >= keeping.bytes();
+                    left[0] -= goes ? node.bytes() : 0;
+                    return goes;
+                };
+        List<BatchLocation> first = new ArrayList<>();
+        walk(
+                reader,
+                isGone,
+                0,
+                place -> {
+                    boolean goes =
+                            place.offset() < index.newest().end()
+                                    && (place.offset() < lane.start()
+                                            || place.timeNanos() + keeping.nanos() <= nowNanos
+                                            || left[0] > keeping.bytes());
+                    left[0] -= goes ? place.bytes() : 0;
+                    return goes || !first.add(place);
+                });
+        return new Expiry(first.get(0), all - left[0] - index.trimmedBytes());
+    }
+
+    private void walk(
+            IndexNode.Reader reader,
+            Predicate<IndexNode> isSkipped,
+            long offset,
+            Predicate<BatchLocation> visitor) {
+        Walk walk = new Walk(reader, isSkipped, offset, visitor);
+        if (walk.nodes(stored.map(StoredIndex::roots).orElse(List.of()))) {
+            walk.pages(pages);
+        }
+    }
+
+    /** A walk in the order of offsets. Its methods return whether it goes on. */
+    private record Walk(
+            IndexNode.Reader reader,
+            Predicate<IndexNode> isSkipped,
+            long offset,
+            Predicate<BatchLocation> visitor) {
+        boolean nodes(List<IndexNode> nodes) {
+            for (IndexNode node : nodes) {
+                if (!isSkipped.test(node)) {
+                    IndexNode.Content content = reader.read(node);
+                    if (!nodes(content.children()) || !pages(content.places())) {
+                        return false;
+                    }
+                }
+            }
+            return true;
+        }
+
+        boolean pages(List<BatchLocations> pages) {
+            for (int page = 0; page < pages.size(); page++) {
+                BatchLocations places = pages.get(page);
+                boolean isBefore =
+                        page + 1 < pages.size() && pages.get(page + 1).offset(0) <= offset;
+                for (int i = places.holding(offset); !isBefore && i < places.count(); i++) {
+                    if (!visitor.test(places.at(i))) {
+                        return false;
+                    }
+                }
+            }
+            return true;
+        }
+    }
+}

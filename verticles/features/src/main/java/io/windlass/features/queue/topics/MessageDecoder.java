@@ -1,0 +1,159 @@
+package io.windlass.features.queue.topics;
+
+import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.batch.BatchException;
+import io.windlass.features.queue.batch.RecordBatchReader;
+import io.windlass.features.queue.state.BatchLocation;
+import io.windlass.features.queue.state.LaneIndex;
+import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.spi.queue.KeyedValue;
+import io.windlass.kernel.spi.queue.Unpacker;
+import java.util.function.Function;
+
+/**
+ * Decodes messages for one answer, on the log's worker. It is full when it has decoded about the
+ * wanted bytes, has decompressed as much as one batch may hold, or finds no more memory. The first
+ * message is read in any case, so that every read makes progress.
+ */
+public final class MessageDecoder {
+    /** The objects of a message or a header, in the measure of the bytes of its content. */
+    private static final int OBJECT_BYTES = 48;
+
+    /** The work of finding a batch, in the measure of decompressed bytes. */
+    private static final int BATCH_WORK = 4_096;
+
+    private final QueueLog log;
+    private final Unpacker unpacker;
+    private long bytesLeft;
+    private long workLeft = Unpacker.BYTES_MAX;
+    private long heldBytes;
+
+    /** Receives consecutive messages of a batch. */
+    @FunctionalInterface
+    public interface Visitor {
+        /** Takes a message, and returns whether it wants the next one. */
+        boolean take(long offset, KeyedValue message);
+    }
+
+    private MessageDecoder(QueueLog log, Unpacker unpacker, int bytesWanted) {
+        this.log = log;
+        this.unpacker = unpacker;
+        this.bytesLeft = bytesWanted;
+    }
+
+    /** Runs a read on the worker, see {@link QueueLog#trace}. */
+    public static Finding<Topics> trace(
+            Unpacker unpacker,
+            int bytesWanted,
+            Function<MessageDecoder, Function<Topics, Finding<Topics>>> reading) {
+        return QueueLog.trace(
+                log -> {
+                    MessageDecoder reader = new MessageDecoder(log, unpacker, bytesWanted);
+                    try {
+                        return reading.apply(reader);
+                    } finally {
+                        unpacker.memory().release(reader.heldBytes);
+                    }
+                });
+    }
+
+    public QueueLog log() {
+        return log;
+    }
+
+    public boolean isFull() {
+        return bytesLeft <= 0 || workLeft <= 0;
+    }
+
+    /**
+     * Reads the messages of a lane from {@code offset} on, until the reader is full, the visitor
+     * has enough or the index ends. It passes over messages that cannot be decoded.
+     *
+     * @return the offset to continue at
+     */
+    public long read(LaneIndex index, long offset, Visitor visitor) {
+        long[] next = {offset};
+        boolean[] wantsMore = {true};
+        if (!isFull()) {
+            index.walk(
+                    log,
+                    offset,
+                    place -> {
+                        next[0] =
+                                read(
+                                        place,
+                                        next[0],
+                                        (at, message) -> {
+                                            wantsMore[0] = visitor.take(at, message);
+                                            return wantsMore[0];
+                                        });
+                        return wantsMore[0] && !isFull();
+                    });
+        }
+        return next[0];
+    }
+
+    /**
+     * Reads the messages of one batch from {@code offset} on. Earlier versions stored compressed
+     * batches unchecked; such a batch ends where it is damaged.
+     *
+     * @return the offset to continue at
+     */
+    public long read(BatchLocation place, long offset, Visitor visitor) {
+        Batch batch = log.batch(place);
+        long end = place.offset() + batch.count();
+        workLeft -= BATCH_WORK + batch.size();
+        try (RecordBatchReader records = new RecordBatchReader(batch, unpacker)) {
+            try {
+                for (long at = place.offset(); at < offset; at++) {
+                    records.next();
+                    records.skip();
+                }
+                return visit(records, offset, end, visitor);
+            } finally {
+                workLeft -= records.position();
+            }
+        } catch (BatchException damaged) {
+            return end;
+        }
+    }
+
+    private long visit(RecordBatchReader records, long offset, long end, Visitor visitor)
+            throws BatchException {
+        long at = offset;
+        boolean wantsMore = true;
+        while (wantsMore && at < end && bytesLeft > 0 && reserve(records.next(), at)) {
+            KeyedValue message = records.message();
+            long objects = (long) OBJECT_BYTES * message.headers().size();
+            hold(objects);
+            bytesLeft -= message.bytes() + objects + 1;
+            wantsMore = visitor.take(at++, message);
+        }
+        return at;
+    }
+
+    /** Takes the memory for a message; if there is none, the reader is full. */
+    private boolean reserve(int bytes, long offset) {
+        int bytesMax = RecordBatchReader.messageBytesMax(unpacker);
+        if (heldBytes == 0 && bytes > bytesMax) {
+            throw new QueueLog.RefusedException(
+                    Answer.rejected(
+                            QueueRejection.MESSAGE_TOO_LARGE, out -> out.number("offset", offset)));
+        }
+        long needed = (long) RecordBatchReader.COPIES * (bytes + OBJECT_BYTES);
+        if (heldBytes > 0 && (bytes > bytesMax || unpacker.memory().free() < needed)) {
+            bytesLeft = 0;
+            return false;
+        }
+        hold(bytes + OBJECT_BYTES);
+        return true;
+    }
+
+    private void hold(long bytes) {
+        unpacker.memory().acquire(RecordBatchReader.COPIES * bytes);
+        heldBytes += RecordBatchReader.COPIES * bytes;
+    }
+}

@@ -1,0 +1,87 @@
+package io.windlass.features.queue.topics;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.state.BatchLocation;
+import io.windlass.features.queue.state.IndexNode;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.rule.Event;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The batches and index nodes in the log, for one read on the log's worker. */
+public final class QueueLog implements IndexNode.Reader {
+    /** For a walk that stays within the pages in memory. */
+    public static final IndexNode.Reader NO_NODES =
+            node -> {
+                throw new Invariant("the log is read on the partition's loop");
+            };
+
+    private final LoggedEvents<Topics> log;
+
+    /** The event that was read last, which often has the next batch too. */
+    private Optional<Event<Topics>> last = Optional.empty();
+
+    private long lastSequence;
+
+    /** Ends a read with a refusal. */
+    static final class RefusedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+        private final transient Answer answer;
+
+        RefusedException(Answer answer) {
+            super(answer.toString(), null, false, false);
+            this.answer = answer;
+        }
+    }
+
+    QueueLog(LoggedEvents<Topics> log) {
+        this.log = log;
+    }
+
+    /**
+     * Runs a read on the worker.
+     *
+     * @param reading returns the rest of the question, which runs on the partition's loop
+     */
+    public static Finding<Topics> trace(
+            Function<QueueLog, Function<Topics, Finding<Topics>>> reading) {
+        return new Finding.Traced<>(
+                log -> {
+                    try {
+                        return reading.apply(new QueueLog(log));
+                    } catch (RefusedException refused) {
+                        return rows -> new Finding.Found<>(refused.answer);
+                    }
+                });
+    }
+
+    /** The batch at {@code place}. */
+    public Batch batch(BatchLocation place) {
+        return ((Sent) event(place.sequence())).cause().parts().get(place.part()).batch();
+    }
+
+    @Override
+    public IndexNode.Content read(IndexNode node) {
+        return ((IndexStored) event(node.sequence())).made().content();
+    }
+
+    /** After a restart the rows can be older than the trim that let an event go. */
+    private Event<Topics> event(long sequence) {
+        if (sequence != lastSequence) {
+            lastSequence = sequence;
+            last = Optional.empty();
+            log.readOn(sequence, 1, type -> false, found -> last = Optional.of(found.event()));
+        }
+        return last.orElseThrow(
+                () ->
+                        new RefusedException(
+                                new Unavailable(
+                                        Unavailable.Reason.REPLICA_BEHIND,
+                                        "retention has removed these messages, and the node is catching up: try again")));
+    }
+}

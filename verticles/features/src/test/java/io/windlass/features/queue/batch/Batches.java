@@ -1,0 +1,93 @@
+package io.windlass.features.queue.batch;
+
+import io.windlass.base.wire.Hashes;
+import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.spi.queue.KeyedValue;
+import io.windlass.kernel.spi.queue.Unpacker;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/** Makes and reads batches as Kafka's clients do; gzip is the only codec. */
+public final class Batches {
+    private Batches() {}
+
+    /** An unpacker with so many bytes of memory. */
+    public static Unpacker unpacker(long bytes) {
+        return new Gzip(new MemoryPool("batches", bytes));
+    }
+
+    private record Gzip(MemoryPool memory) implements Unpacker {
+        @Override
+        public InputStream open(int codec, ByteBuffer packed) throws IOException {
+            return new GZIPInputStream(new ByteArrayInputStream(Bytes.array(packed)));
+        }
+
+        @Override
+        public long bufferBytes(int codec, ByteBuffer packed) {
+            return 0;
+        }
+    }
+
+    /** The messages up to the first damaged one. */
+    public static List<KeyedValue> messages(Batch batch) {
+        List<KeyedValue> messages = new ArrayList<>();
+        try (RecordBatchReader reader = new RecordBatchReader(batch, Unpacker.NONE)) {
+            while (messages.size() < batch.count()) {
+                reader.next();
+                messages.add(reader.message());
+            }
+        } catch (BatchException damaged) {
+            return messages;
+        }
+        return messages;
+    }
+
+    /** A batch of equal messages with a value of zeros and empty headers. */
+    public static Batch of(int count, int valueBytes, int headers) {
+        KeyedValue.Header header = new KeyedValue.Header("", Optional.empty());
+        KeyedValue message =
+                new KeyedValue(
+                        1,
+                        Optional.empty(),
+                        Optional.of(ByteBuffer.allocate(valueBytes)),
+                        Collections.nCopies(headers, header));
+        return BatchWriter.write(Collections.nCopies(count, message));
+    }
+
+    /** The same records compressed, under a header that announces {@code count} of them. */
+    public static Batch gzipped(Batch plain, int count) {
+        byte[] bytes = Bytes.array(plain.bytes());
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        all.write(bytes, 0, Batch.HEAD);
+        try (GZIPOutputStream records = new GZIPOutputStream(all)) {
+            records.write(bytes, Batch.HEAD, bytes.length - Batch.HEAD);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        ByteBuffer batch = ByteBuffer.wrap(all.toByteArray());
+        batch.putInt(Batch.LENGTH, all.size() - Batch.AFTER_LENGTH)
+                .putShort(Batch.ATTRIBUTES, (short) 1);
+        return summed(batch.putInt(Batch.COUNT, count).putInt(Batch.LAST_DELTA, count - 1));
+    }
+
+    /** A copy with one other byte, and the checksum that fits it. */
+    public static Batch changed(Batch batch, int index, int value) {
+        return summed(ByteBuffer.wrap(Bytes.array(batch.bytes()).clone()).put(index, (byte) value));
+    }
+
+    private static Batch summed(ByteBuffer batch) {
+        int crc =
+                Hashes.crc32c(batch.array(), Batch.ATTRIBUTES, batch.capacity() - Batch.ATTRIBUTES);
+        return new Batch(batch.putInt(Batch.CRC, crc));
+    }
+}
