@@ -99,6 +99,9 @@ class FeatureContractTest {
                     "CaptureBegun",
                     "CaptureEnded");
 
+    /** These need hundreds of batches in one partition; {@code StoredIndexTest} has them. */
+    private static final Set<String> INDEXED = Set.of("IndexStored", "StoredTrimmed");
+
     @BeforeAll
     static void currenciesAreLent() {
         LentTables.lend(new WalletFeature());
@@ -129,6 +132,7 @@ class FeatureContractTest {
                                             ORDERED.contains(name)
                                                     || OF_ACCESS.contains(name)
                                                     || STRIPED.contains(name)
+                                                    || INDEXED.contains(name)
                                                     || HELD.contains(name));
                     assertEquals(Set.of(), missing);
                 });

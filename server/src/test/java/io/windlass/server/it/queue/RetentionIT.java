@@ -1,73 +1,80 @@
 package io.windlass.server.it.queue;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.windlass.base.client.Await;
 import io.windlass.server.it.harness.BackupProcess;
 import io.windlass.server.it.harness.Client;
-import io.windlass.server.it.harness.Got;
+import io.windlass.server.it.harness.Cluster;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Expired messages free their disk space, and reads, copies and replays do without them. */
 class RetentionIT {
-    private static final String TOPIC = "/v1/topics/orders";
-    private static final String PAGE = TOPIC + "/partitions/0/messages?limit=1&offset=";
-    private static final Path LOG = Path.of("partitions", "2001", "00000000000000000001.log");
-
-    /** Enough for two snapshots and two Raft snapshot positions after the first segment. */
-    private static final int MESSAGES = 70;
-
-    private static final int MESSAGE_BYTES = 1_000_000;
+    private static final String PAGE = Clicks.TOPIC + "/partitions/0/messages?limit=1&offset=";
 
     @TempDir private Path directory;
 
     @Test
-    void theFilesOfOldMessagesGoAndTheirOffsetsAreNamed() throws Exception {
+    void theSpaceOfOneTopicComesBackAndTheOtherKeepsItsMessages() throws Exception {
         Path data = directory.resolve("data");
-        Launch launch =
-                Launch.on(data).with("log.segment.bytes=16777216").with("snapshot.bytes=16777216");
-        try (RunningServer server = launch.startReady()) {
-            Client http = server.client();
-            http.put(TOPIC, "{\"partitions\":1,\"retention_bytes\":3000000}").expect(201);
-            String value = "x".repeat(MESSAGE_BYTES);
-            for (int i = 0; i < MESSAGES; i++) {
-                String message = "{\"messages\":[{\"value\":\"" + i + value + "\"}]}";
-                http.post(TOPIC + "/messages", message).expect(200);
-            }
-        }
-        // when the log is looked at, which a start does
-        Got kept;
-        try (RunningServer server = launch.startReady()) {
-            awaitEnd(server.client(), data.resolve(LOG));
-            kept = server.client().get(PAGE + "earliest").expect(200);
-            assertReads(server.client(), kept);
-        }
-        // then starts, copies and replays do without what has gone
-        try (RunningServer server = launch.startReady()) {
-            assertReads(server.client(), kept);
-            Path copy = directory.resolve("copy");
+        Path copy = directory.resolve("copy");
+        try (RunningServer server =
+                Launch.on(data).with("log.segment.bytes=1048576").startReady()) {
+            Clicks.send(server.client());
+
+            // when one change is all the traffic
+            server.client().put(Clicks.TOPIC, "{\"retention_bytes\":300000}").expect(200);
+
+            // then
+            Clicks.awaitFreed(data);
+            assertReads(server.client());
             BackupProcess.copy(data, copy).done();
-            BackupProcess.verify(copy).done();
-            BackupProcess.replay("--data", copy.toString()).done();
-            try (RunningServer restored = Launch.on(copy).startReady()) {
-                assertReads(restored.client(), kept);
+        }
+
+        // and starts, copies and replays do without what has gone
+        BackupProcess.verify(copy).done();
+        BackupProcess.replay("--data", copy.toString()).done();
+        try (RunningServer restored = Launch.on(copy).startReady()) {
+            assertReads(restored.client());
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void aNodeThatWasAwayAndANewDiskGetTheKeptMessages() throws Exception {
+        try (Cluster cluster = new Cluster(directory)) {
+            cluster.set("WINDLASS_LOG_SEGMENT_BYTES", "1048576");
+            cluster.run("start");
+            cluster.client(1).put("/v1/topics/first", "{}").expect(201);
+            cluster.run("kill", "3");
+            Await.until(() -> cluster.client(1).put("/v1/topics/second", "{}").status() < 300);
+            Clicks.send(cluster.client(1));
+            cluster.client(1).delete(Clicks.TOPIC).expect(200);
+            Clicks.awaitFreed(cluster.data(1));
+            Clicks.awaitFreed(cluster.data(2));
+
+            cluster.run("restart", "3");
+            Clicks.assertOrders(cluster.client(3));
+            cluster.run("replace", "2");
+            Clicks.assertOrders(cluster.client(2));
+
+            for (int node : cluster.nodes()) {
+                Await.until(
+                        () ->
+                                Files.exists(
+                                        cluster.data(node)
+                                                .resolve("partitions/2001/kept/catalog")));
             }
         }
     }
 
-    private static void assertReads(Client http, Got kept) {
-        String first = kept.at("/messages/0/offset");
-        http.get(PAGE + 0).expect(410).has("/first_offset", first);
-        assertEquals(kept.at("/messages/0/crc"), http.get(PAGE + first).at("/messages/0/crc"));
-    }
-
-    private static void awaitEnd(Client http, Path file) {
-        Await.until(() -> !Files.exists(file));
-        http.get("/health/live").expect(200);
+    private static void assertReads(Client http) {
+        Clicks.assertOrders(http);
+        http.get(PAGE + 0).expect(410).has("/first_offset", "59");
+        http.get(PAGE + 59).has("/messages/0/size", "200000");
     }
 }

@@ -2,6 +2,7 @@ package io.windlass.server.simulation.harness;
 
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Headroom;
 import io.windlass.kernel.partition.Partition;
@@ -273,9 +274,15 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
     @Override
     public void committed(int events, long nanos) {}
 
-    /** No request may throw here, except for a violation that a client has found. */
+    /** No request may throw here. If one meets damage, the operator stops the node to mend it. */
     @Override
     public void requestFailed(Throwable cause) {
+        if (cause.getCause() instanceof DamagedLogException damage) {
+            if (!failed) {
+                partition().failed(damage);
+            }
+            return;
+        }
         throw cause instanceof Violation violation
                 ? violation
                 : new Violation("a request met an exception: " + cause, cause);

@@ -42,7 +42,14 @@ class QueueMutantsTest {
                                             + "Inquiries.java",
                                     "sequence > now.get().sequence()",
                                     "sequence > newest.sequence()"),
-                            "refused"));
+                            "refused"),
+                    new Planted(
+                            "a rewrite drops the oldest retained message",
+                            new SourceMutant(
+                                    QUEUE + "state/RetainedMessages.java",
+                                    "end > lane.start &&",
+                                    "end > lane.start + 1 &&"),
+                            "liveness"));
 
     @TempDir private Path directory;
 

@@ -5,6 +5,7 @@ import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.Members;
+import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.spi.queue.Unpacker;
 import io.windlass.server.simulation.harness.Call;
 import io.windlass.server.simulation.harness.Caller;
@@ -32,13 +33,15 @@ import java.util.function.Consumer;
 /**
  * One run of one seed with producers of messages, who send again what was not acknowledged, under
  * the accidents of {@link Faults}. In the end each message is where its producer was told, none is
- * there twice, and those of a producer are in their order.
+ * there twice, and those of a producer are in their order. In a third of the seeds a busy topic
+ * with a short retention shares the log, so that the messages move to kept files.
  */
 final class QueueSimulation {
     private static final int LANES = 3;
     private static final int PRODUCERS = 4;
     private static final int AT_ONCE_MAX = 3;
     private static final long PAGE = 7;
+    private static final int CLICKS = 150;
     private static final long PATIENCE_NANOS = 120 * Scheduler.SECOND;
 
     /** Room for the messages of one request. */
@@ -80,7 +83,7 @@ final class QueueSimulation {
         while (drawn.partitions() > 1 || drawn.first().log().frameBytesMax() < FRAME_BYTES_MIN) {
             drawn = Drawn.of(chance.fork());
         }
-        return drawn;
+        return drawn.ending();
     }
 
     private record Lent(List<Feature<?>> features) implements Lending {}
@@ -109,6 +112,10 @@ final class QueueSimulation {
         }
         for (int lane = 0; lane < LANES; lane++) {
             follow(lane, 0);
+        }
+        if (drawn.limits().state().keptNanos() != Limits.State.FOR_EVER) {
+            Map<String, Object> clicks = Map.of("topic", "clicks", "retention_bytes", 1L);
+            call("PUT /v1/topics/{topic}", clicks, made -> click(CLICKS));
         }
         until("a producer still waits", () -> faults.areOver() && producing + busy == 0);
         faults.end();
@@ -161,6 +168,27 @@ final class QueueSimulation {
                             chance.nanos(drawn.thinkNanos()),
                             () -> send(producer, first + values.size()));
                 });
+    }
+
+    /** Fills the log with messages that expire at once, for as long as there are accidents. */
+    private void click(int left) {
+        if (left > 0) {
+            String value = "x".repeat(Math.min(4_000, drawn.first().log().frameBytesMax() / 4));
+            Map<String, Object> fields =
+                    Map.of("topic", "clicks", "messages", List.of(Map.of("value", value)));
+            call(
+                    "POST /v1/topics/{topic}/messages",
+                    fields,
+                    sent -> {
+                        busy++;
+                        scheduler.after(
+                                drawn.faultNanos() / CLICKS,
+                                () -> {
+                                    busy--;
+                                    click(left - 1);
+                                });
+                    });
+        }
     }
 
     /** Reads a partition while messages come. */

@@ -178,7 +178,8 @@ public final class FileDisk implements Disk, Closeable {
 
     @Override
     public void move(String from, String to) throws IOException {
-        Path source = FileNames.file(root, from);
+        Path named = FileNames.file(root, from);
+        Path source = Files.exists(named) ? named : FileNames.findFilling(named).orElse(named);
         Path target = FileNames.file(root, to);
         Directories.make(target.getParent());
         Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);

@@ -44,6 +44,7 @@ import io.windlass.features.queue.topics.ProducersForgotten;
 import io.windlass.features.queue.topics.PutTopic;
 import io.windlass.features.queue.topics.RemoveOrphans;
 import io.windlass.features.queue.topics.RemoveTopic;
+import io.windlass.features.queue.topics.RetainedEvents;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.features.queue.topics.Sent;
 import io.windlass.features.queue.topics.SentIdsForgotten;
@@ -60,6 +61,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.query.NeededEvents;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
@@ -71,8 +73,6 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The message queue, served over HTTP and the Kafka protocol. */
@@ -209,14 +209,13 @@ public final class QueueFeature implements Feature<Topics> {
     }
 
     @Override
-    public List<Function<LoggedEvents<Topics>, Command<Topics>>> dueFromLog(
-            Topics committed, long nowNanos) {
+    public List<LoggedEvents.Maker<Topics>> dueFromLog(Topics committed, long nowNanos) {
         return QueueTimers.fromLog(committed, nowNanos);
     }
 
     @Override
-    public OptionalLong neededSince(Topics committed) {
-        return OptionalLong.of(committed.neededSince());
+    public Optional<NeededEvents.Finder<Topics>> neededEvents() {
+        return Optional.of(RetainedEvents::in);
     }
 
     @Override

@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Collects the timer-driven commands that are due. */
@@ -61,9 +60,8 @@ final class QueueTimers {
     }
 
     /** The trims that need the stored part of an index. */
-    static List<Function<LoggedEvents<Topics>, Command<Topics>>> fromLog(
-            Topics committed, long nowNanos) {
-        List<Function<LoggedEvents<Topics>, Command<Topics>>> trims = new ArrayList<>();
+    static List<LoggedEvents.Maker<Topics>> fromLog(Topics committed, long nowNanos) {
+        List<LoggedEvents.Maker<Topics>> trims = new ArrayList<>();
         for (TopicPartition lane : committed.lanesByDueTime.between(0, nowNanos, MAX)) {
             if (committed.indexes.isStored(lane)) {
                 LaneIndex index = committed.indexes.from(lane, lane.start(), 1);

@@ -4,6 +4,7 @@ import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.http.LiveTopic;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.RetainedEvents;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.CalledFeature;
@@ -12,7 +13,9 @@ import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +114,10 @@ public final class Shop {
 
     /** The oldest event that the log has to keep. */
     public long needed() {
-        return new Topics(queue.live().tables().committed()).neededSince();
+        List<Long> firsts = new ArrayList<>(List.of(Long.MAX_VALUE));
+        RetainedEvents.in(queue.live().tables().cut())
+                .forEachRange(range -> firsts.add(range.first()));
+        return Collections.min(firsts);
     }
 
     /** Whether a command would be admitted although the tables are full. */

@@ -1,6 +1,9 @@
 package io.windlass.kernel.backup;
 
 import io.windlass.kernel.log.CommitHint;
+import io.windlass.kernel.log.History;
+import io.windlass.kernel.log.KeptFiles;
+import io.windlass.kernel.log.KeptRewrite;
 import io.windlass.kernel.log.LogCopy;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.CopyTarget;
@@ -11,6 +14,8 @@ import io.windlass.kernel.snapshot.SnapshotCopy;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** The copy of one partition, in the steps that the package page lists. */
@@ -19,7 +24,9 @@ final class PartitionCopy implements Closeable {
     private final LogSettings settings;
     private final CopyTarget target;
     private final BackupProgress progress;
+    private final HeldFiles held;
     private final LogCopy log;
+    private KeptFiles kept = KeptFiles.NONE;
     private Optional<Loaded> snapshot = Optional.empty();
     private Optional<ReplicaCopy> replica = Optional.empty();
     private long committed;
@@ -29,14 +36,18 @@ final class PartitionCopy implements Closeable {
         this.settings = settings;
         this.target = whole.target();
         this.progress = whole.progress();
-        this.log = new LogCopy(disk, settings, target, block);
+        this.held = new HeldFiles(disk);
+        this.log = new LogCopy(held, settings, target, block);
     }
 
     /** Step 1: copies the snapshot, and reads the replica record and the commit hint. */
     void begin() throws IOException {
+        if (settings.firstSegment(disk) > 1) {
+            held.hold(settings);
+        }
         snapshot = new SnapshotCopy(disk, settings, target).copy();
-        if (snapshot.isPresent() && settings.firstSegment(disk) > 1) {
-            log.beginWith(snapshot.get().segments().get(0));
+        if (snapshot.isPresent()) {
+            beginAt(snapshot.get().segments().get(0));
         }
         replica = ReplicaCopy.of(disk, settings.directory());
         committed =
@@ -45,6 +56,41 @@ final class PartitionCopy implements Closeable {
                         Math.max(
                                 snapshot.map(loaded -> loaded.from().index()).orElse(0L),
                                 replica.map(ReplicaCopy::index).orElse(0L)));
+    }
+
+    /**
+     * The catalog is read after the snapshot and before the commit hint, so it has all that is
+     * needed.
+     */
+    private void beginAt(History.Begin first) throws IOException {
+        if (first.firstSequence() > 1 || settings.firstSegment(disk) > 1) {
+            log.beginWith(first);
+            held.hold(settings);
+            KeptFiles all = KeptFiles.load(disk, settings);
+            held.hold(KeptFiles.beside(settings));
+            kept = all.exist() ? all.before(first) : all;
+        }
+    }
+
+    private void copyKept() throws IOException {
+        List<KeptFiles.Entry> copied = new ArrayList<>();
+        for (KeptFiles.Entry file : kept.files()) {
+            try (KeptRewrite copy = KeptRewrite.copy(held, settings, file, target)) {
+                while (copy.step()) {
+                    progress.at(settings.partition(), log.index(), committed);
+                }
+                copied.add(copy.entry(file.neededBytes()));
+            } catch (IOException e) {
+                throw KeptFiles.load(disk, settings).files().stream()
+                                .anyMatch(one -> one.name() == file.name())
+                        ? e
+                        : outrun();
+            }
+        }
+        if (kept.exist()) {
+            byte[] catalog = new KeptFiles(kept.logStart(), kept.nextName(), copied).encode();
+            target.append(KeptFiles.path(settings), ByteBuffer.wrap(catalog));
+        }
     }
 
     /** Step 2: copies the frames that were committed at step 1. */
@@ -57,8 +103,9 @@ final class PartitionCopy implements Closeable {
         copy(Math.max(committed, hint()), timeNanos);
     }
 
-    /** Step 4: writes the replica record and the commit hint. */
+    /** Step 4: copies the kept files, and writes the replica record and the commit hint. */
     CopiedPartition finish() throws IOException {
+        copyKept();
         if (replica.isPresent()) {
             replica.get().write(target, settings.directory(), log.index());
             target.append(
@@ -79,7 +126,9 @@ final class PartitionCopy implements Closeable {
 
     @Override
     public void close() throws IOException {
-        log.close();
+        try (held) {
+            log.close();
+        }
     }
 
     private void copy(long index, long timeNanos) throws IOException {

@@ -27,7 +27,8 @@
  *   <li>Copy each log up to its H. T is the latest time copied from any partition.
  *   <li>Copy the rest of each log up to T, bounded by a freshly read commit hint, which covers the
  *       frames that had committed by T.
- *   <li>Write the replica record and the commit hint as of the last frame copied. The record names
+ *   <li>Copy the kept files of a trimmed log, which are held open since step 1 like its segments.
+ *       Write the replica record and the commit hint as of the last frame copied. The record names
  *       no other member, so a restored node founds a new group.
  * </ol>
  *

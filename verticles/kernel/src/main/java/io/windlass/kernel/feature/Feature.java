@@ -3,6 +3,7 @@ package io.windlass.kernel.feature;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.query.NeededEvents;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
@@ -13,8 +14,6 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -122,10 +121,10 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
     }
 
     /**
-     * The due commands that depend on old events. Polled like {@link #due}; each function runs on a
+     * The due commands that depend on old events. Polled like {@link #due}; each maker runs on a
      * worker, where it reads the log and makes its command.
      */
-    default List<Function<LoggedEvents<S>, Command<S>>> dueFromLog(S committed, long nowNanos) {
+    default List<LoggedEvents.Maker<S>> dueFromLog(S committed, long nowNanos) {
         return List.of();
     }
 
@@ -145,13 +144,12 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
     }
 
     /**
-     * The oldest event that the feature still reads from the log, or {@link Long#MAX_VALUE} if it
-     * needs none. If any feature of a partition returns a value, the log is trimmed to that event
-     * regardless of age; otherwise events expire by age. Polled once a minute in partitions whose
-     * log is trimmed.
+     * Finds the events that the feature still reads with {@link LoggedEvents#readOn}. In a
+     * partition whose log is trimmed, they stay and all others go, regardless of age. Empty if
+     * events expire by age. At most one feature of a partition has it.
      */
-    default OptionalLong neededSince(S committed) {
-        return OptionalLong.empty();
+    default Optional<NeededEvents.Finder<S>> neededEvents() {
+        return Optional.empty();
     }
 
     /** Its handlers for transient input that is not logged, if any. */

@@ -18,6 +18,7 @@
  *
  * <p>The oldest segments may go, whole ones: the snapshots of the partition say which it begins
  * with. Or they move to the archive, compressed, where all readers find them at the same offsets.
+ * Events of them that a feature still needs stay in {@link KeptFiles}.
  *
  * <p>Between two syncs at most {@link LogSettings#unsyncedBytesMax} bytes are written, so whatever
  * an interrupted write left behind lies within that distance of the last whole frame.

@@ -33,6 +33,7 @@ final class EventLookup {
     private final LogReader log;
     private final Consensus consensus;
     private final EventReader events;
+    private final KeptEvents kept;
     private final Consumer<Throwable> onError;
     private final PartitionObserver observer;
     private final History history = new History();
@@ -57,7 +58,9 @@ final class EventLookup {
         this.consensus = consensus;
         this.world = world;
         this.log = new LogReader(world.disk(), reader.settings());
-        this.events = new EventReader(log, new EventCodec(hosts.all()));
+        EventCodec codec = new EventCodec(hosts.all());
+        this.events = new EventReader(log, codec);
+        this.kept = new KeptEvents(world.disk(), reader.settings(), codec);
         this.onError = onError;
         this.observer = observer;
     }
@@ -106,6 +109,7 @@ final class EventLookup {
                 .execute(
                         () -> {
                             try {
+                                kept.close();
                                 log.forgetBefore(segment);
                             } catch (IOException e) {
                                 observer.logNotEnded(e);
@@ -152,6 +156,7 @@ final class EventLookup {
                 .execute(
                         () -> {
                             try {
+                                kept.close();
                                 log.close();
                             } catch (IOException e) {
                                 observer.requestFailed(e);
@@ -338,7 +343,10 @@ final class EventLookup {
         public long readOn(
                 long sequence, int max, IntPredicate isSkipped, Consumer<Logged<S>> reader) {
             try {
-                EventReader.Row row = events.readOn(index, sequence, max, isSkipped);
+                EventReader.Row row =
+                        sequence < index.first()
+                                ? kept.readOn(sequence, max, isSkipped)
+                                : events.readOn(index, sequence, max, isSkipped);
                 row.events().forEach(found -> typed(found).ifPresent(reader));
                 return row.next();
             } catch (IOException e) {

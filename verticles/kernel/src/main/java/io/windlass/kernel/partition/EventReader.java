@@ -127,10 +127,14 @@ final class EventReader {
         History.Mark mark = index.before(sequence);
         LogReader.Frame frame = log.read(index, mark, sequence);
         LogFrameHeader header = frame.header();
+        long end = header.firstSequence() + header.count();
+        if (frame.payload().length == 0) {
+            // A frame of a kept file that stands for dropped events.
+            return new Row(List.of(), end);
+        }
         Source source = new Source(frame.payload());
         codec.skip(source, sequence - header.firstSequence());
         List<Dated> events = new ArrayList<>();
-        long end = header.firstSequence() + header.count();
         long next = sequence;
         for (; next < end && events.size() < max; next++) {
             if (isSkipped.test(codec.nextType(source))) {

@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** The features that live in one partition, with their states. */
 final class FeatureStates {
@@ -116,16 +115,11 @@ final class FeatureStates {
                 .min(Comparator.comparingLong(FinalFile::sequence));
     }
 
-    /** The oldest event that features still read back; empty if no feature specifies one. */
-    OptionalLong neededSince() {
+    /** The feature that says which events stay in the log; empty if they expire by age. */
+    Optional<Hosted<?>> keeper() {
         return all.stream()
-                .map(FeatureStates::neededSince)
-                .flatMapToLong(OptionalLong::stream)
-                .min();
-    }
-
-    private static <S> OptionalLong neededSince(Hosted<S> hosted) {
-        return hosted.feature().neededSince(hosted.committed());
+                .filter(hosted -> hosted.feature().neededEvents().isPresent())
+                .findFirst();
     }
 
     private static <S> Optional<FinalFile> finalFile(Hosted<S> hosted, long after) {

@@ -10,17 +10,16 @@ import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
- * Enforces log retention. A segment is deleted when recovery from neither of the two snapshots
- * would read it and no feature needs it. If no feature specifies what it needs, events expire by
- * age.
+ * Enforces log retention by age. A segment is deleted when its events are too old and recovery from
+ * neither of the two snapshots would read it. {@link LogThinning} serves logs whose feature names
+ * the events that it needs.
  *
  * <pre>
- *   oldest segment ............................................ newest segment
- *   too old, or needed by nobody | young, or needed | read by a start
- *   ----------- goes ----------- | ------------- stays -------------
+ *   oldest segment ................... newest segment
+ *   too old          | young       | read by a start
+ *   ----- goes ----- | ---------- stays -------------
  * </pre>
  *
  * <p>A check starts on the partition's loop. The reader's loop finds the new first segment and
@@ -37,7 +36,7 @@ final class LogKeeping {
     private final long keptNanos;
     private final Snapshots snapshots;
     private final LogReader log;
-    private final FeatureStates hosts;
+
     private final PartitionObserver observer;
     private Optional<EventLookup> resting = Optional.empty();
     private long restsUntil;
@@ -59,13 +58,12 @@ final class LogKeeping {
             long keptNanos,
             Snapshots snapshots,
             LogReader log,
-            FeatureStates hosts,
             PartitionObserver observer) {
         this.world = world;
         this.keptNanos = keptNanos;
         this.snapshots = snapshots;
         this.log = log;
-        this.hosts = hosts;
+
         this.observer = observer;
     }
 
@@ -111,10 +109,7 @@ final class LogKeeping {
     }
 
     private Rule rule(History index) {
-        OptionalLong needed = hosts.neededSince();
-        if (needed.isPresent()) {
-            return segment -> segment.firstSequence() <= needed.getAsLong();
-        }
+
         long until = world.clock().epochNanos() - keptNanos;
         return segment ->
                 log.read(index, History.start(segment), segment.firstSequence())
@@ -158,13 +153,18 @@ final class LogKeeping {
                         });
     }
 
+    /** The newest segment that a restart lets the log begin with. On the reader's loop. */
+    static long startMax(PartitionPorts world, Snapshots snapshots, LogReader log)
+            throws IOException {
+        return Math.min(
+                snapshots.segmentMax(),
+                ReplicaGroup.oldestEntry(world.disk(), log.settings().directory()));
+    }
+
     /** The newest segment that the log may begin with; empty if it has to keep all. */
     private Optional<History.Begin> beginning(List<History.Begin> segments, Rule rule)
             throws IOException {
-        long most =
-                Math.min(
-                        snapshots.segmentMax(),
-                        ReplicaGroup.oldestEntry(world.disk(), log.settings().directory()));
+        long most = startMax(world, snapshots, log);
         Optional<History.Begin> first = Optional.empty();
         for (History.Begin next : segments) {
             if (next.segment() > most || !rule.mayBegin(next)) {

@@ -32,6 +32,9 @@ final class SnapshotSchedule {
 
     private static final long FRAMES_MIN = 10_000;
 
+    /** The pause after a failure before retention asks for a snapshot again. */
+    private static final long RETRY_NANOS = 200_000_000;
+
     private final PartitionPorts world;
     private final Limits.State limits;
     private final Snapshots snapshots;
@@ -42,6 +45,12 @@ final class SnapshotSchedule {
     private long newestBytes;
     private volatile int waiting;
     private boolean busy;
+
+    /** The newest event in the newest snapshot, and the segment that has it. */
+    private long newestSequence;
+
+    private long newestSegment;
+    private long retriesAtNanos = Long.MIN_VALUE;
 
     /** Supplies the content of a snapshot. */
     interface Source {
@@ -98,6 +107,22 @@ final class SnapshotSchedule {
         make(source);
     }
 
+    /** Whether a segment, which has the newest event, should get its first snapshot now. */
+    boolean isDueIn(long segment) {
+        return segment > newestSegment && bytes >= growth(newestBytes) && isFree();
+    }
+
+    /**
+     * Whether a snapshot at {@code sequence} is new, and smaller than the bytes that it would free.
+     */
+    boolean pays(long sequence, long gainBytes) {
+        return sequence > newestSequence && gainBytes > newestBytes && isFree();
+    }
+
+    private boolean isFree() {
+        return !busy && world.clock().monotonicNanos() >= retriesAtNanos;
+    }
+
     /** Makes a snapshot now, unless one is being made. */
     void make(Source source) {
         if (busy) {
@@ -140,6 +165,8 @@ final class SnapshotSchedule {
 
     private void restored(Loaded found, long nanos) {
         newestBytes = found.bytes();
+        newestSequence = found.from().sequence();
+        newestSegment = found.from().place().segment();
         observer.restored(found.from().sequence(), found.bytes(), nanos);
     }
 
@@ -156,12 +183,19 @@ final class SnapshotSchedule {
                             busy = false;
                             subject.cut().release();
                             newestBytes = size;
+                            newestSequence = writer.sequence();
+                            newestSegment = subject.place().segment();
                             observer.snapshotMade(writer.sequence(), size, nanos);
                         });
     }
 
     private void failed(SnapshotWriter writer, Exception why) {
         warn(writer.sequence(), why);
-        world.partitionLoop().execute(() -> busy = false);
+        world.partitionLoop()
+                .execute(
+                        () -> {
+                            busy = false;
+                            retriesAtNanos = world.clock().monotonicNanos() + RETRY_NANOS;
+                        });
     }
 }

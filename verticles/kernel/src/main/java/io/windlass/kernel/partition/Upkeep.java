@@ -28,9 +28,15 @@ final class Upkeep {
     private final SnapshotSchedule schedule;
     private final FinalFiles finalFiles;
     private final LogKeeping keeping;
+    private final Optional<LogThinning<?>> thinning;
     private final SegmentCare care;
     private final Optional<SnapshotSchedule> daily;
     private final IncomingState incoming;
+
+    /** The content of a snapshot at the newest event, and that event's sequence. */
+    private SnapshotSchedule.Source present;
+
+    private long sequence;
 
     Upkeep(
             PartitionPorts world,
@@ -51,8 +57,14 @@ final class Upkeep {
                 new Archivist(world, limits.ids(), room, archive, tables.ageing(), observer);
         Snapshots snapshots = new Snapshots(world.disk(), reader, archive);
         this.schedule = new SnapshotSchedule(world, limits, snapshots, observer);
-        this.keeping =
-                new LogKeeping(world, limits.keptNanos(), snapshots, reader, hosts, observer);
+        this.keeping = new LogKeeping(world, limits.keptNanos(), snapshots, reader, observer);
+        var parts =
+                new LogThinning.Parts(
+                        tables, hosts, consensus, snapshots, reader, this::checkpoint);
+        this.thinning =
+                hosts.keeper()
+                        .filter(keeper -> limits.keptNanos() != Limits.State.FOR_EVER)
+                        .map(keeper -> new LogThinning<>(world, parts, keeper, observer));
         this.incoming = new IncomingState(world.disk(), reader.settings());
         this.care = new SegmentCare(world, limits.care(), reader.settings(), consensus, observer);
         this.daily =
@@ -126,11 +138,28 @@ final class Upkeep {
      * @param lookup knows the segments up to there
      */
     void makeFilesIfDue(Moment committed, FrameLocation newest, EventLookup lookup) {
-        schedule.makeIfDue(
-                () -> new Snapshots.Subject(tables.cut(), committed, newest, lookup.segments()));
+        present = () -> new Snapshots.Subject(tables.cut(), committed, newest, lookup.segments());
+        sequence = committed.sequence();
+        if (thinning.isPresent()) {
+            thinning.get().committed(committed, lookup);
+            if (newest.segment() > 1 && schedule.isDueIn(newest.segment())) {
+                checkpoint(Long.MAX_VALUE);
+            }
+        }
+        schedule.makeIfDue(present);
         finalFiles.writeIfDue();
-        keeping.begin(lookup);
+        if (thinning.isEmpty()) {
+            keeping.begin(lookup);
+        }
         care.begin(lookup);
+    }
+
+    /** Moves the point from which a restart reads, if that frees more than it writes. */
+    private void checkpoint(long gainBytes) {
+        consensus.mark();
+        if (schedule.pays(sequence, gainBytes)) {
+            schedule.make(present);
+        }
     }
 
     /**
@@ -150,6 +179,7 @@ final class Upkeep {
     /** Runs periodic work. */
     void sweep() {
         keeping.sweep();
+        thinning.ifPresent(LogThinning::sweep);
         care.sweep();
         shares.sweep();
     }
@@ -157,6 +187,7 @@ final class Upkeep {
     /** Closes all files. */
     void close() {
         keeping.close();
+        thinning.ifPresent(LogThinning::close);
         care.close();
         shares.close();
 

@@ -73,6 +73,16 @@ public interface Consensus {
         onDone.accept(false);
     }
 
+    /**
+     * Takes a snapshot position at the newest committed entry; a restart reads from the one before.
+     */
+    default void mark() {}
+
+    /** The oldest entry that this leader expects another member to ask for; the maximum if none. */
+    default long lackedIndex() {
+        return Long.MAX_VALUE;
+    }
+
     /** Stops this member. Earlier proposals may still commit. */
     void stop();
 

@@ -51,4 +51,14 @@ public class DelegatingConsensus implements Consensus {
     public void repair(long segment, Consumer<Boolean> onDone) {
         consensus.repair(segment, onDone);
     }
+
+    @Override
+    public void mark() {
+        consensus.mark();
+    }
+
+    @Override
+    public long lackedIndex() {
+        return consensus.lackedIndex();
+    }
 }

@@ -1,5 +1,6 @@
 package io.windlass.kernel.query;
 
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
@@ -31,7 +32,8 @@ public interface LoggedEvents<S> {
     long until(long timeNanos);
 
     /**
-     * Reads events in order from {@code sequence}, at most to the end of its frame.
+     * Reads events in order from {@code sequence}, at most to the end of its frame. Before the
+     * start of a trimmed log it finds only {@link NeededEvents}.
      *
      * @param max the maximum number of events, not counting skipped ones
      * @param isSkipped selects by type number the events to skip without decoding
@@ -39,6 +41,12 @@ public interface LoggedEvents<S> {
      * @return the sequence at which to continue
      */
     long readOn(long sequence, int max, IntPredicate isSkipped, Consumer<Logged<S>> reader);
+
+    /** Makes a command from events, on the worker. */
+    @FunctionalInterface
+    interface Maker<S> {
+        Command<S> make(LoggedEvents<S> log);
+    }
 
     /**
      * An event that was read.

@@ -63,6 +63,7 @@ public final class RaftConsensus implements Consensus {
     private boolean looksAgain;
     private boolean readAll;
     private boolean failed;
+    private volatile long lackedIndex = Long.MAX_VALUE;
 
     /** A replica that has not started; its files are on {@code world.disk()}. */
     public RaftConsensus(PartitionPorts world, RaftSettings settings) {
@@ -116,6 +117,16 @@ public final class RaftConsensus implements Consensus {
         } else {
             tasks.enter(() -> exchange.repair(segment, hintedIndex, onDone));
         }
+    }
+
+    @Override
+    public void mark() {
+        tasks.enter(() -> replica.ifPresent(RaftMember::mark));
+    }
+
+    @Override
+    public long lackedIndex() {
+        return lackedIndex;
     }
 
     /** Answers false while no replica runs, possibly even before {@link #start}. */
@@ -271,6 +282,7 @@ public final class RaftConsensus implements Consensus {
     private void afterTasks() {
         if (replica.isPresent() && !failed) {
             replica.get().look();
+            lackedIndex = replica.get().lackedIndex();
             orFail(this::look);
         }
         if (applied() > hintedIndex && !failed) {

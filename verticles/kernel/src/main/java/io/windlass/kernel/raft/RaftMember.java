@@ -42,6 +42,7 @@ final class RaftMember {
     private final Digests digests;
     private final SilentLeader silentLeader;
     private final LaterTerm laterTerm;
+    private final Laggards laggards;
     private final Consumer<Throwable> onError;
     private final MessageReader reader;
     private FrameMachine machine;
@@ -84,6 +85,7 @@ final class RaftMember {
                         library::millis,
                         this::resume);
         this.digests = library.digests(store.saved().member());
+        this.laggards = new Laggards(library.world().clock());
         this.laterTerm = new LaterTerm(library.group());
         this.silentLeader = library.silentLeader(leadership, this::startAgain);
     }
@@ -183,9 +185,20 @@ final class RaftMember {
         confirmations.applied(machine.appliedIndex());
     }
 
+    /** See {@link io.windlass.kernel.ports.Consensus#lackedIndex}. */
+    long lackedIndex() {
+        return leadership.leads() ? laggards.lowest() : Long.MAX_VALUE;
+    }
+
     /** Takes a Raft snapshot at the current position. */
     void mark() {
         RaftConsensus.watch(node.takeSnapshot(), problem -> {});
+        try {
+            // An open segment would keep its space after it is deleted.
+            feed.close();
+        } catch (IOException e) {
+            onError.accept(e);
+        }
     }
 
     /** Handles a message from another member. */
@@ -267,6 +280,7 @@ final class RaftMember {
      */
     private void succeeded(AppendEntriesSuccessResponse response) {
         if (response.getTerm() >= leadership.term()) {
+            laggards.heard(response.getSender(), response.getLastLogIndex());
             supply.matched(response);
             node.handle(response);
         }
@@ -276,6 +290,7 @@ final class RaftMember {
         if (!leadership.leads() || refusal.getTerm() < leadership.term()) {
             return;
         }
+        laggards.heard(refusal.getSender(), refusal.getExpectedNextIndex() - 1);
         if (refusal.getExpectedNextIndex() > 1) {
             AppendEntriesSuccessResponse matched = supply.translated(refusal);
             supply.matched(matched);

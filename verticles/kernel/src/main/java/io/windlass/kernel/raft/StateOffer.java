@@ -2,6 +2,7 @@ package io.windlass.kernel.raft;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.log.KeptFiles;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param record the donor's record, for its two snapshot positions
  * @param manifestName the name of the snapshot's manifest
  * @param manifest its content
+ * @param catalog the content of the catalog of kept files; no bytes if there is none
  * @param items all other files, the shortest-lived first
  */
 record StateOffer(
@@ -28,7 +30,13 @@ record StateOffer(
         ReplicaRecord record,
         String manifestName,
         byte[] manifest,
+        byte[] catalog,
         List<Item> items) {
+    /**
+     * Stands in place of the name of an item, before the catalog, which older nodes do not know.
+     */
+    private static final String CATALOG = "";
+
     /** The first {@code bytes} of a file. */
     record Item(String name, long bytes) {}
 
@@ -41,7 +49,8 @@ record StateOffer(
         }
         SnapshotListing snapshot = found.get();
         long first = snapshot.from().segments().get(0);
-        if (first > end.record().older().index() + 1) {
+        KeptFiles kept = KeptFiles.load(disk, log);
+        if (first > end.record().older().index() + 1 || kept.logStart().segment() > first) {
             return Optional.empty();
         }
         List<String> paths = new ArrayList<>(snapshot.paths());
@@ -51,40 +60,58 @@ record StateOffer(
         int prefix = log.directory().length();
         List<Item> items = new ArrayList<>();
         for (String path : paths) {
-            try (DiskReader file = disk.reader(path)) {
-                items.add(new Item(path.substring(prefix), file.bytes()));
-            }
+            items.add(item(disk, path, prefix));
         }
         items.add(new Item(log.path(end.next().segment()).substring(prefix), end.next().offset()));
+        for (KeptFiles.Entry file : kept.files()) {
+            items.add(item(disk, KeptFiles.beside(log).path(file.name()), prefix));
+        }
+        byte[] catalog = kept.exist() ? kept.encode() : new byte[0];
         String name = snapshot.manifestPath().substring(prefix);
         return Optional.of(
                 new StateOffer(
-                        end.index(), end.term(), end.record(), name, snapshot.manifest(), items));
+                        end.index(),
+                        end.term(),
+                        end.record(),
+                        name,
+                        snapshot.manifest(),
+                        catalog,
+                        items));
+    }
+
+    private static Item item(ReadableDisk disk, String path, int prefix) throws IOException {
+        try (DiskReader file = disk.reader(path)) {
+            return new Item(path.substring(prefix), file.bytes());
+        }
     }
 
     byte[] encode() {
         Sink sink = new Sink(1 << 12).u64(index).u32(term).blob(record.encode());
         sink.text(manifestName).u32(manifest.length).raw(manifest);
         items.forEach(item -> sink.text(item.name()).u64(item.bytes()));
+        if (catalog.length > 0) {
+            sink.text(CATALOG).raw(catalog);
+        }
         return sink.toBytes();
     }
 
     static StateOffer decode(byte[] bytes) throws IOException {
         Source source = new Source(bytes);
-        return new StateOffer(
-                source.u64(),
-                source.u32(),
-                ReplicaRecord.decode("of the donor", source.blob()),
-                source.text(),
-                source.raw(source.u32()),
-                items(source));
-    }
-
-    private static List<Item> items(Source source) {
+        long index = source.u64();
+        int term = source.u32();
+        ReplicaRecord record = ReplicaRecord.decode("of the donor", source.blob());
+        String manifestName = source.text();
+        byte[] manifest = source.raw(source.u32());
+        byte[] catalog = {};
         List<Item> items = new ArrayList<>();
         while (source.remaining() > 0) {
-            items.add(new Item(source.text(), source.u64()));
+            String name = source.text();
+            if (name.equals(CATALOG)) {
+                catalog = source.raw(source.remaining());
+            } else {
+                items.add(new Item(name, source.u64()));
+            }
         }
-        return items;
+        return new StateOffer(index, term, record, manifestName, manifest, catalog, items);
     }
 }

@@ -1,5 +1,7 @@
 package io.windlass.kernel.raft;
 
+import io.windlass.kernel.log.KeptFiles;
+import io.windlass.kernel.log.KeptRewrite;
 import io.windlass.kernel.log.LogCopy;
 import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.ports.DiskDraft;
@@ -99,6 +101,9 @@ final class StateTransfer {
         incoming.keepOnly(
                 Set.copyOf(copied.stream().map(item -> incoming.path(item.name())).toList()));
         incoming.disk().replace(incoming.path(offer.manifestName()), offer.manifest());
+        if (offer.catalog().length > 0) {
+            incoming.disk().replace(KeptFiles.path(incoming.log()), offer.catalog());
+        }
         copyNext(
                 offer,
                 offer.items().stream().filter(item -> !copied.contains(item)).toList().iterator());
@@ -156,8 +161,32 @@ final class StateTransfer {
         if (until < offer.index()) {
             loop.execute(() -> attempt(() -> check(offer, log)));
         } else {
+            checkKept(offer, KeptFiles.load(incoming.disk(), incoming.log()).files().iterator());
+        }
+    }
+
+    private void checkKept(StateOffer offer, Iterator<KeptFiles.Entry> left) throws IOException {
+        close();
+        if (left.hasNext()) {
+            checkKept(
+                    offer,
+                    left,
+                    open.add(
+                            KeptRewrite.copy(
+                                    incoming.disk(),
+                                    incoming.log(),
+                                    left.next(),
+                                    CopyTarget.NONE)));
+        } else {
             onCopied.accept(offer);
         }
+    }
+
+    private void checkKept(StateOffer offer, Iterator<KeptFiles.Entry> left, KeptRewrite file)
+            throws IOException {
+        DiskStep next =
+                file.step() ? () -> checkKept(offer, left, file) : () -> checkKept(offer, left);
+        loop.execute(() -> attempt(next));
     }
 
     private void fetch(byte[] request, Receiver receiver) {

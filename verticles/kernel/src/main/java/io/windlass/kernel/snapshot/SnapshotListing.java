@@ -1,6 +1,7 @@
 package io.windlass.kernel.snapshot;
 
 import io.windlass.kernel.archive.ArchiveCopy;
+import io.windlass.kernel.log.KeptFiles;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.ports.StartPoint;
@@ -32,9 +33,15 @@ public record SnapshotListing(
         return Optional.empty();
     }
 
-    /** The directories beside a log that hold the files of snapshots. */
+    /**
+     * The directories beside a log that hold the files of snapshots, and those that their rows
+     * refer to.
+     */
     public static List<String> directories(LogSettings log) {
-        return List.of(SnapshotFiles.directory(log), ArchiveCopy.directory(log.directory()));
+        return List.of(
+                SnapshotFiles.directory(log),
+                ArchiveCopy.directory(log.directory()),
+                KeptFiles.beside(log).directory());
     }
 
     private static SnapshotListing of(SnapshotFiles files, Manifest manifest, String sealed) {

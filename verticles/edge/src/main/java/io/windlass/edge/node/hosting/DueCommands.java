@@ -9,7 +9,6 @@ import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * Submits a partition's scheduled commands when they are due. Used on the partition's loop.
@@ -29,7 +28,7 @@ record DueCommands(List<Feature<?>> features, Clock clock) {
     /** The answer comes later if the feature reads archived rows. */
     private <S> void submit(Feature<S> feature, Partition partition) {
         List<Command<S>> due = new ArrayList<>();
-        List<Function<LoggedEvents<S>, Command<S>>> reads = new ArrayList<>();
+        List<LoggedEvents.Maker<S>> reads = new ArrayList<>();
         partition.ask(
                 feature,
                 (rows, now) -> {
@@ -45,11 +44,11 @@ record DueCommands(List<Feature<?>> features, Clock clock) {
     }
 
     private static <S> void submitAfter(
-            Function<LoggedEvents<S>, Command<S>> read, Feature<S> feature, Partition partition) {
+            LoggedEvents.Maker<S> read, Feature<S> feature, Partition partition) {
         List<Command<S>> made = new ArrayList<>();
         Finding.Trace<S> trace =
                 log -> {
-                    made.add(read.apply(log));
+                    made.add(read.make(log));
                     return rows -> new Finding.Found<>(NOTHING);
                 };
         partition.ask(

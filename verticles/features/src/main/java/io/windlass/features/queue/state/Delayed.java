@@ -17,6 +17,10 @@ public record Delayed(
 
     private static final long DELIVERED = Long.MAX_VALUE;
 
+    boolean isWaiting() {
+        return deliverAtNanos != DELIVERED;
+    }
+
     /** Returns a copy marked as delivered. */
     public Delayed delivered() {
         return new Delayed(id, lane, bytes, DELIVERED, Optional.empty());

@@ -65,7 +65,8 @@ public enum QueueRejection implements Rejection {
             1_818,
             413,
             Retry.NEVER,
-            "The message is too large for HTTP: use a Kafka client, or raise batches in memory.parts");
+            "The message is too large for HTTP: use a Kafka client,"
+                    + " or raise batches in memory.parts");
 
     private final Terms terms;
 

@@ -38,7 +38,7 @@ public final class Topics {
     final SortedRecords<Topic> byNumber;
     public final SortedRecords<SentId> sentIdsByEnd;
     public final SortedRecords<Delayed> delayedByTime;
-    private final SortedRecords<Delayed> delayedByEvent;
+
     public final SortedRecords<TopicPartition> lanesByDueTime;
     public final LongPolls<TopicPartition.Id, TopicPartition> arrivals =
             new LongPolls<>(TopicPartition::id);
@@ -65,7 +65,7 @@ public final class Topics {
         this.byNumber = topics.sortedBy(Topic::number);
         this.sentIdsByEnd = sentIds.sortedBy(SentId::endsAtNanos);
         this.delayedByTime = delayed.sortedBy(Delayed::deliverAtNanos);
-        this.delayedByEvent = delayed.sortedBy(message -> message.id().sequence());
+
         this.lanesByDueTime = lanes.sortedBy(TopicPartition::dueAtNanos);
         lanes.follow(arrivals);
         this.readers = new ConsumerGroups(source, this);
@@ -234,24 +234,6 @@ public final class Topics {
         } else {
             lanes.put(left.with(left.keeping(), indexes.oldest(left)));
         }
-    }
-
-    /**
-     * The sequence of the oldest event with a retained or delayed message, or {@code
-     * Long.MAX_VALUE}.
-     */
-    public long neededSince() {
-        long[] oldest = {Long.MAX_VALUE};
-        delayedByEvent
-                .between(0, Long.MAX_VALUE, 1)
-                .forEach(late -> oldest[0] = late.id().sequence());
-        lanes.forEach(
-                lane -> {
-                    if (!lane.isEmpty()) {
-                        oldest[0] = Math.min(oldest[0], indexes.oldest(lane).sequence());
-                    }
-                });
-        return oldest[0];
     }
 
     private TopicPartition withoutOldest(TopicPartition lane) {

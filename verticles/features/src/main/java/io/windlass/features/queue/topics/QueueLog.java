@@ -82,6 +82,7 @@ public final class QueueLog implements IndexNode.Reader {
                         new RefusedException(
                                 new Unavailable(
                                         Unavailable.Reason.REPLICA_BEHIND,
-                                        "retention has removed these messages, and the node is catching up: try again")));
+                                        "these messages have expired, and the node is"
+                                                + " catching up: try again")));
     }
 }

@@ -24,8 +24,13 @@ final class Abroad {
     private Abroad() {}
 
     /** The commands that are due, and those that result from answers of external services. */
-    static <S> List<Command<S>> commands(Feature<S> feature, S committed, long now, int turn) {
+    static <S> List<Command<S>> commands(LiveRun<S> run, S committed, long now) {
+        Feature<S> feature = run.feature();
+        int turn = run.log().size();
         List<Command<S>> commands = new ArrayList<>(feature.due(committed, now));
+        for (var maker : feature.dueFromLog(committed, now)) {
+            commands.add(maker.make(new ReadLog<>(run, run.log().get(turn - 1).moment())));
+        }
         Set<String> ids = new HashSet<>();
         int next = turn;
         for (Effect<S> effect : feature.effects(committed, now)) {

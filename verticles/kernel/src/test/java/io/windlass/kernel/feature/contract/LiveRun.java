@@ -271,7 +271,7 @@ public final class LiveRun<S> {
     /** Advances time, then submits what is due here, at external services and in the neighbour. */
     public void pass(long nanos) {
         time += nanos;
-        read(() -> Abroad.commands(feature, committed, time, log.size())).forEach(this::submit);
+        read(() -> Abroad.commands(this, committed, time)).forEach(this::submit);
         for (Errand<S> errand : feature.errands(committed)) {
             neighbour = neighbour.or(() -> Optional.of(new LiveRun<>(feature)));
             neighbour.get().submit(errand.command());

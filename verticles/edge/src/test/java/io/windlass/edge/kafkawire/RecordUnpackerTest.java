@@ -1,0 +1,56 @@
+package io.windlass.edge.kafkawire;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.CompressionType;
+import org.apache.kafka.common.record.MemoryRecords;
+import org.apache.kafka.common.record.SimpleRecord;
+import org.junit.jupiter.api.Test;
+
+class RecordUnpackerTest {
+    private static final int HEAD = 61;
+    private static final int SNAPPY = CompressionType.SNAPPY.id;
+
+    private final RecordUnpacker unpacker = new RecordUnpacker();
+
+    @Test
+    void whatKafkasClientsCompressNeedsSmallBuffers() throws IOException {
+        for (CompressionType type : CompressionType.values()) {
+            ByteBuffer batch =
+                    MemoryRecords.withRecords(
+                                    Compression.of(type).build(),
+                                    new SimpleRecord(new byte[500_000]))
+                            .buffer();
+            ByteBuffer packed = batch.slice(HEAD, batch.limit() - HEAD);
+
+            assertTrue(unpacker.bufferBytes(type.id, packed) < 500_000, type.name);
+            try (InputStream in = unpacker.open(type.id, packed)) {
+                assertEquals(500_011, in.readAllBytes().length);
+            }
+        }
+    }
+
+    @Test
+    void aSnappyBlockIsJudgedByWhatItAnnounces() throws IOException {
+        String head = "82534e41505059000000000100000001";
+        String twoGigabytes = "ffffffff07";
+
+        assertTrue(unpacker.bufferBytes(SNAPPY, bytes(twoGigabytes)) > Integer.MAX_VALUE);
+        assertTrue(
+                unpacker.bufferBytes(SNAPPY, bytes(head + "00000005" + twoGigabytes))
+                        > Integer.MAX_VALUE);
+        assertThrows(
+                IOException.class, () -> unpacker.bufferBytes(SNAPPY, bytes(head + "1fffffff00")));
+    }
+
+    private static ByteBuffer bytes(String hex) {
+        return ByteBuffer.wrap(HexFormat.of().parseHex(hex));
+    }
+}

@@ -1,0 +1,137 @@
+package io.windlass.features.queue.state;
+
+import io.windlass.kernel.query.EventRange;
+import io.windlass.kernel.table.Cut;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** The messages that the topics retain, as of a cut of the rows. Used on one worker. */
+public final class RetainedMessages {
+    private final Cut cut;
+    private final Map<Topic.Id, Integer> numbers = new HashMap<>();
+    private final Map<TopicPartition.Id, Retained> lanes = new HashMap<>();
+    private final Set<Delayed.Id> delayed = new HashSet<>();
+
+    /** The retained part of a lane. */
+    private static final class Retained {
+        private final long start;
+
+        /** No batch is in an earlier event. An earlier topic of the same name ends before it. */
+        private long since = Long.MAX_VALUE;
+
+        /** Whether the stored part of the index has delayed batches, which have no rows. */
+        private boolean hasDelayed;
+
+        Retained(long start) {
+            this.start = start;
+        }
+    }
+
+    public RetainedMessages(Cut cut) {
+        this.cut = cut;
+        Topic.ROWS.forEach(cut, topic -> numbers.put(topic.id(), topic.number()));
+        TopicPartition.ROWS.forEach(
+                cut,
+                lane -> {
+                    if (!lane.keeping().isDeleted()) {
+                        lanes.put(lane.id(), new Retained(lane.start()));
+                    }
+                });
+        Delayed.ROWS.forEach(
+                cut, message -> lane(message.lane()).ifPresent(lane -> delayed.add(message.id())));
+        StoredIndex.ROWS.forEach(
+                cut,
+                index ->
+                        lane(index.lane())
+                                .ifPresent(
+                                        lane ->
+                                                lane.hasDelayed =
+                                                        index.roots().stream()
+                                                                .anyMatch(IndexNode::hasDelayed)));
+        forEachIndexed((lane, range) -> lane.since = Math.min(lane.since, range.first()));
+    }
+
+    /** Passes on ranges that cover the events with retained messages and with their indexes. */
+    public void forEachRange(Consumer<EventRange> reader) {
+        forEachIndexed((lane, range) -> reader.accept(range));
+        Delayed.ROWS.forEach(
+                cut,
+                message -> {
+                    long sequence = message.id().sequence();
+                    if (delayed.contains(message.id())) {
+                        reader.accept(
+                                new EventRange(
+                                        sequence,
+                                        sequence,
+                                        message.isWaiting() ? message.bytes() : 0));
+                    }
+                });
+    }
+
+    /**
+     * Whether a lane may retain the batch that ends before {@code end} and was sent at {@code
+     * sequence}.
+     */
+    public boolean hasBatch(Topic.Id topic, int partition, long end, long sequence) {
+        return lane(topic, partition)
+                .filter(lane -> end > lane.start && sequence >= lane.since)
+                .isPresent();
+    }
+
+    /** Whether a lane may retain, or waits for, a message that was sent with a delay. */
+    public boolean hasDelayed(Topic.Id topic, int partition, Delayed.Id id) {
+        return delayed.contains(id)
+                || lane(topic, partition)
+                        .filter(lane -> lane.hasDelayed && id.sequence() >= lane.since)
+                        .isPresent();
+    }
+
+    /** Whether a node of a lane's index leads to retained messages. */
+    public boolean hasNode(TopicPartition.Id lane, IndexNode node) {
+        return lane(lane).filter(found -> node.end() > found.start).isPresent();
+    }
+
+    private void forEachIndexed(BiConsumer<Retained, EventRange> reader) {
+        StoredIndex.ROWS.forEach(
+                cut,
+                index ->
+                        lane(index.lane())
+                                .ifPresent(
+                                        lane ->
+                                                index.ranges()
+                                                        .forEach(
+                                                                range ->
+                                                                        reader.accept(
+                                                                                lane, range))));
+        IndexPage.ROWS.forEach(
+                cut,
+                page ->
+                        lane(new TopicPartition.Id(page.id().topic(), page.id().partition()))
+                                .ifPresent(lane -> forEachIn(page, lane, reader)));
+    }
+
+    private static void forEachIn(
+            IndexPage page, Retained lane, BiConsumer<Retained, EventRange> reader) {
+        long previous = 0;
+        for (BatchLocation place : page.places().all()) {
+            if (place.offset() >= lane.start) {
+                reader.accept(lane, EventRanges.of(place, previous));
+            }
+            previous = place.sequence();
+        }
+    }
+
+    private Optional<Retained> lane(Topic.Id topic, int partition) {
+        return Optional.ofNullable(numbers.get(topic))
+                .flatMap(number -> lane(new TopicPartition.Id(number, partition)));
+    }
+
+    private Optional<Retained> lane(TopicPartition.Id id) {
+        return Optional.ofNullable(lanes.get(id));
+    }
+}
