@@ -76,6 +76,16 @@ final class Books {
     /** Compares all recorded answers with the state that a server shows. */
     synchronized void compare(Seen seen) {
         compareSums(seen);
+        compareFates(seen);
+    }
+
+    /** Like {@link #compare}, on a partition that has events of other systems too. */
+    synchronized void compareAmongOthers(Seen seen) {
+        compareBalances(seen);
+        compareFates(seen);
+    }
+
+    private void compareFates(Seen seen) {
         Map<String, List<Seen.Fate>> fates =
                 seen.fates().stream().collect(Collectors.groupingBy(Seen.Fate::id));
         entries.forEach(entry -> compare(entry, fates.getOrDefault(entry.order().id(), List.of())));
@@ -89,6 +99,10 @@ final class Books {
         } else if (extra < 0) {
             find(Kind.LOST, "events", -extra + " that somebody was told of are gone");
         }
+        compareBalances(seen);
+    }
+
+    private void compareBalances(Seen seen) {
         if (!seen.isBalanced()) {
             find(Kind.WRONG, "trial balance", "is not balanced");
         }
@@ -109,6 +123,10 @@ final class Books {
     /** The faults that were found, the first one about each subject. */
     synchronized List<Finding> findings() {
         return List.copyOf(findings.values());
+    }
+
+    synchronized long count(Kind kind) {
+        return findings.values().stream().filter(finding -> finding.kind() == kind).count();
     }
 
     private void again(Entry first, Entry again) {
