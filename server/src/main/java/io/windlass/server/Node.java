@@ -150,7 +150,7 @@ final class Node {
     Future<Integer> start() {
         Upgrade upgrade = new Upgrade(peers, service);
         NodeBudget budget =
-                new NodeBudget(config, disk.budget(), features, partitions, Optional::empty);
+                new NodeBudget(config, disk.budget(), features, partitions, metrics::shortage);
         budget.register(registry);
         NodeInfo info =
                 new NodeInfo(
@@ -186,7 +186,7 @@ final class Node {
 
     private NodeMetrics metrics(OutboundWiring out) {
         return new NodeMetrics(
-                config, vertx, registry, out, disk.root(), this::link, partitions, () -> true);
+                config, vertx, registry, out, disk.root(), this::link, partitions, this::hasDiskRoom);
     }
 
     /** Also called while the node is wired, before it has partitions. */

@@ -22,14 +22,14 @@ import java.util.function.Supplier;
 /**
  * Shows the budgets of memory and disk, and the systems that they refuse. Any thread.
  *
- * @param seriesRefusal the reason why new series are refused for lack of memory, if they are
+ * @param ofSamples the shortage of the store of samples, which is outside the partitions
  */
 record NodeBudget(
         NodeConfig config,
         DiskBudget disk,
         List<Feature<?>> features,
         NodePartitions partitions,
-        Supplier<Optional<String>> seriesRefusal) {
+        Supplier<Optional<Shortage>> ofSamples) {
     /** Whether the systems that keep files outside the logs may write. */
     static boolean hasDiskRoom(NodePartitions partitions) {
         return diskShortage(partitions, Priority.NORMAL).isEmpty();
@@ -59,20 +59,13 @@ record NodeBudget(
     }
 
     private Optional<Shortage> shortage(Systems.Name system) {
-        Optional<Shortage> ofSamples =
-                system == Systems.Name.METRICS
-                        ? diskShortage(partitions, Priority.NORMAL).or(this::seriesShortage)
-                        : Optional.empty();
-        return ofSamples.or(
+        Optional<Shortage> outside = system == Systems.Name.METRICS ? ofSamples.get() : Optional.empty();
+        return outside.or(
                 () ->
                         features.stream()
                                 .filter(feature -> system.isNamed(feature.access().system()))
                                 .flatMap(feature -> shortage(feature).stream())
                                 .findFirst());
-    }
-
-    private Optional<Shortage> seriesShortage() {
-        return seriesRefusal.get().map(detail -> new Shortage(Shortage.MEMORY, detail));
     }
 
     private Optional<Shortage> shortage(Feature<?> feature) {

@@ -1,5 +1,6 @@
 package io.windlass.server.systems;
 
+import io.windlass.kernel.partition.Headroom.Shortage;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -105,9 +106,9 @@ public final class NodeMetrics {
         return outside;
     }
 
-    /** The reason why samples are refused for lack of disk; empty if they are taken. Any thread. */
-    public Optional<String> refusal() {
-        return parts.flatMap(on -> on.metrics().refusal());
+    /** See {@link Metrics#shortage}. */
+    public Optional<Shortage> shortage() {
+        return parts.flatMap(on -> on.metrics().shortage());
     }
 
     /** Starts scraping; {@code port} is the HTTP port. */

@@ -1,5 +1,6 @@
 package io.windlass.metrics;
 
+import io.windlass.kernel.partition.Headroom.Shortage;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -126,9 +127,12 @@ public final class Metrics {
         return queries;
     }
 
-    /** The reason why samples are refused for lack of disk; empty if they are taken. Any thread. */
-    public Optional<String> refusal() {
-        return stores.room().refusal();
+    /** The resource for lack of which samples or new series are refused, if any. Any thread. */
+    public Optional<Shortage> shortage() {
+        SampleRoom room = stores.room();
+        return room.refusal()
+                .map(why -> new Shortage(Shortage.DISK, why))
+                .or(() -> room.memoryRefusal().map(why -> new Shortage(Shortage.MEMORY, why)));
     }
 
     /** Registers the meters of the store. */

@@ -24,6 +24,10 @@ public final class SampleRoom {
     private static final int METADATA_PERCENT = 5;
     private static final int OWN_PERCENT = 5;
     private static final int ARRIVING_PERCENT = 45;
+
+    /** The labels of a series that has many. */
+    private static final int SERIES_BYTES = 2_048;
+
     private static final String ADVICE = ": delete series, shorten the retention, or make room";
 
     private final MemoryPool all;
@@ -106,6 +110,13 @@ public final class SampleRoom {
     public Optional<String> refusal() {
         return diskRefusal()
                 .or(() -> stores.stream().flatMap(head -> head.refusal().stream()).findAny());
+    }
+
+    /** The reason why new series are refused for lack of memory; empty if they are taken. */
+    public Optional<String> memoryRefusal() {
+        return labels.limit() - labels.used() < SERIES_BYTES
+                ? Optional.of(labels.shortage() + "; or delete series")
+                : Optional.empty();
     }
 
     Optional<String> diskRefusal() {
