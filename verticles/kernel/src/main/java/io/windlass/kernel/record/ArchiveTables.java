@@ -78,8 +78,7 @@ public final class ArchiveTables {
     }
 
     private <M> MessageType<M> type(int number, String word, Function<Source, M> reader) {
-        return new MessageType<>(
-                number(system, number), 1, FORMAT, word + " " + name, reader);
+        return new MessageType<>(number(system, number), 1, FORMAT, word + " " + name, reader);
     }
 
     static int number(int system, int low) {
