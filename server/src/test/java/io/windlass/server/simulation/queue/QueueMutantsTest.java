@@ -25,8 +25,8 @@ class QueueMutantsTest {
                             "the id of a message is not kept",
                             new SourceMutant(
                                     QUEUE + "topics/Sent.java",
-                                    "id.ifPresent(one -> state.sentIds.put(",
-                                    "id.filter(one -> false).ifPresent(one -> state.sentIds.put("),
+                                    "if (id.isPresent()",
+                                    "if (id.filter(one -> false).isPresent()"),
                             "doubled"),
                     new Planted(
                             "messages of one request are taken for each other",

@@ -36,6 +36,7 @@ import io.windlass.features.queue.topics.Deliver;
 import io.windlass.features.queue.topics.Delivered;
 import io.windlass.features.queue.topics.ForgetProducers;
 import io.windlass.features.queue.topics.ForgetSentIds;
+import io.windlass.features.queue.topics.IdsTurned;
 import io.windlass.features.queue.topics.IndexStored;
 import io.windlass.features.queue.topics.NumberProducer;
 import io.windlass.features.queue.topics.OrphansRemoved;
@@ -55,6 +56,7 @@ import io.windlass.features.queue.topics.TopicRemoved;
 import io.windlass.features.queue.topics.Trim;
 import io.windlass.features.queue.topics.TrimStored;
 import io.windlass.features.queue.topics.Trimmed;
+import io.windlass.features.queue.topics.TurnIds;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -101,7 +103,8 @@ public final class QueueFeature implements Feature<Topics> {
                     ForgetLetters.class,
                     RemoveOrphans.class,
                     StoreIndex.class,
-                    TrimStored.class);
+                    TrimStored.class,
+                    TurnIds.class);
     private static final List<MessageType<Event<Topics>>> EVENTS =
             MessageTypes.of(
                     TopicPut.class,
@@ -126,7 +129,8 @@ public final class QueueFeature implements Feature<Topics> {
                     LettersForgotten.class,
                     OrphansRemoved.class,
                     IndexStored.class,
-                    StoredTrimmed.class);
+                    StoredTrimmed.class,
+                    IdsTurned.class);
 
     private final Unpacker unpacker;
     private final List<Endpoint<Topics>> endpoints;

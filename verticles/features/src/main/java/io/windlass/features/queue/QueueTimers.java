@@ -22,6 +22,7 @@ import io.windlass.features.queue.topics.RemoveOrphans;
 import io.windlass.features.queue.topics.StoreIndex;
 import io.windlass.features.queue.topics.Trim;
 import io.windlass.features.queue.topics.TrimStored;
+import io.windlass.features.queue.topics.TurnIds;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
@@ -92,6 +93,7 @@ final class QueueTimers {
         committed.delayedByTime.between(0, nowNanos, MAX).stream()
                 .map(message -> new Deliver(message.id()))
                 .forEach(due::add);
+        committed.messageIds.due(nowNanos, MAX).stream().map(TurnIds::new).forEach(due::add);
         List<SentId.Id> ids =
                 committed.sentIdsByEnd.between(0, nowNanos, MAX).stream().map(SentId::id).toList();
         if (!ids.isEmpty()) {

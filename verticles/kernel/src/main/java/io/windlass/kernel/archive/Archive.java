@@ -108,6 +108,18 @@ public final class Archive implements Closeable {
     }
 
     /**
+     * Prepares to remove expired rows from the files of a table.
+     *
+     * @param named its files as of a cut, the oldest first
+     * @param from the number of the first file to look at
+     * @param scopes the first key words of the rows that are still looked up, as of the same cut
+     */
+    public SealedThinning thinning(List<SealedFileInfo> named, int from, Set<Long> scopes) {
+        return new SealedThinning(
+                disk, open, table(named.get(0).shape().table()), named, from, scopes);
+    }
+
+    /**
      * Closes all files and abandons any unfinished one, which is written again after the next
      * start.
      */

@@ -157,4 +157,16 @@ final class ArchivedTable {
     private static SealedFileInfo holding(SealedFile file) {
         return file.header().holding();
     }
+
+    /** The file with a number; the oldest has 0. */
+    SealedFile file(int number) {
+        return files.get(number);
+    }
+
+    /** Replaces a file by one with fewer rows. A merge of filters may be reading the old one. */
+    void replace(int number, SealedFile thinned) throws IOException {
+        files.set(number, thinned);
+        timed.abandonMerge();
+        others.abandonMerge();
+    }
 }

@@ -202,4 +202,13 @@ final class FilterChain {
             throw e;
         }
     }
+
+    /** Gives up the merge in progress; it begins anew with the next file. */
+    void abandonMerge() throws IOException {
+        Optional<FilterMerger> abandoned = merger;
+        merger = Optional.empty();
+        if (abandoned.isPresent()) {
+            abandoned.get().file().close();
+        }
+    }
 }

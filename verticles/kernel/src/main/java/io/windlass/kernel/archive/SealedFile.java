@@ -79,6 +79,9 @@ final class SealedFile {
      * binary search.
      */
     Optional<long[]> find(long hash, long[] key) throws IOException {
+        if (holding.count() == 0) {
+            return Optional.empty();
+        }
         int last = holding.hashBlocks() - 1;
         int low = 0;
         int high = last;

@@ -43,6 +43,11 @@ public record SealedFileInfo(
                 + ArchiveFiles.SUFFIX;
     }
 
+    /** The layout of the same file with only {@code left} of its rows. */
+    SealedFileInfo withCount(int left) {
+        return new SealedFileInfo(shape, left, firstSequence, lastSequence, digest);
+    }
+
     /** The number of blocks with hashes. */
     int hashBlocks() {
         return Block.count(count, Block.HASHES);

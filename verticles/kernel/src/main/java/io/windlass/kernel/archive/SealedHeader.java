@@ -11,6 +11,7 @@ import java.util.Optional;
  * <pre>
  *   "WLSEALED" | format u32 | what the file holds, see {@link SealedFileInfo}
  *   format 2:  | first time u64 | last time u64 | count of other ids u32
+ *   format 3:  | count of the rows that are left u32, see {@link SealedThinning}
  * </pre>
  *
  * @param holding the file's metadata
@@ -22,6 +23,7 @@ record SealedHeader(SealedFileInfo holding, IdTimes times, int others) {
     private static final long MAGIC = 0x4445_4c41_4553_4c57L;
     private static final int PLAIN = 1;
     private static final int TIMED = 2;
+    private static final int THINNED = 3;
 
     /** The header of a file whose ids carry no times. */
     static SealedHeader plain(SealedFileInfo holding) {
@@ -54,6 +56,15 @@ record SealedHeader(SealedFileInfo holding, IdTimes times, int others) {
         return block;
     }
 
+    /** The first block of the file that snapshots name as {@code named}, with {@code left} rows. */
+    static byte[] thinnedBlock(SealedFileInfo named, int left) {
+        Sink sink = new Sink(Block.BYTES).u64(MAGIC).u32(THINNED);
+        named.write(sink);
+        byte[] block = Arrays.copyOf(sink.u32(left).toBytes(), Block.BYTES);
+        Block.seal(block, 0, 0);
+        return block;
+    }
+
     /** Parses a verified block; empty if it is not the header of the file {@code holding}. */
     static Optional<SealedHeader> read(byte[] block, SealedFileInfo holding) {
         Source source = new Source(block);
@@ -61,8 +72,11 @@ record SealedHeader(SealedFileInfo holding, IdTimes times, int others) {
             return Optional.empty();
         }
         int format = source.u32();
-        if ((format != PLAIN && format != TIMED) || !SealedFileInfo.read(source).equals(holding)) {
+        if (format < PLAIN || format > THINNED || !SealedFileInfo.read(source).equals(holding)) {
             return Optional.empty();
+        }
+        if (format == THINNED) {
+            return Optional.of(plain(holding.withCount(source.u32())));
         }
         return Optional.of(
                 format == PLAIN

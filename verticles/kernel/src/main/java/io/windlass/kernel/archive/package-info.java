@@ -51,6 +51,9 @@
  *   random, or text                 60 to 68 bytes              4 bytes of the page cache
  * </pre>
  *
+ * <p>Rows that expire, as message ids do, leave their files by {@link
+ * io.windlass.kernel.archive.SealedThinning}. Their filters shrink with the next start.
+ *
  * <p>A process keeps about 300 bytes for each file, and a snapshot names all of them. Files are not
  * merged, which will matter at some hundred thousand of them.
  */

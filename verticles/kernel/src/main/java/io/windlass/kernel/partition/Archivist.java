@@ -23,6 +23,9 @@ final class Archivist {
     /** The delay before retrying a file that could not be written. */
     private static final long REST_NANOS = 1_000_000_000L;
 
+    /** The rows that leave at a time while memory is tight: one command can add a thousand. */
+    private static final int TIGHT_ROWS = 4_096;
+
     private final PartitionPorts world;
     private final Limits.Ids limits;
     private final SpaceGuard room;
@@ -110,7 +113,10 @@ final class Archivist {
      * keys.
      */
     boolean leave(int rows) {
-        boolean hasMoved = ageing.leave(room.isTight() ? 0 : limits.hot(), rows);
+        boolean hasMoved =
+                ageing.leave(
+                        room.isTight() ? 0 : limits.hot(),
+                        room.isTight() ? Math.max(rows, TIGHT_ROWS) : rows);
         if (hasMoved) {
             whenMoved.run();
         }

@@ -1,21 +1,19 @@
 package io.windlass.kernel.partition;
 
-import io.windlass.base.wire.Source;
+import io.windlass.kernel.archive.Archive;
 import io.windlass.kernel.log.History;
 import io.windlass.kernel.log.KeptFiles;
-import io.windlass.kernel.log.KeptRewrite;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.query.NeededEvents;
+import io.windlass.kernel.retention.RowThinning;
 import io.windlass.kernel.retention.Thinning;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.snapshot.Snapshots;
 import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Tables;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -41,10 +39,12 @@ final class LogThinning<S> {
     private final Hosted<S> keeper;
     private final EventCodec codec;
     private final Thinning thinning;
+    private final RowThinning rows;
     private final PartitionObserver observer;
     private EventLookup lookup;
     private Moment committed;
     private Optional<Thinning.Rewrite> open = Optional.empty();
+
     private volatile boolean isClosed;
     private boolean isLooking;
     private boolean isSettled;
@@ -63,6 +63,7 @@ final class LogThinning<S> {
             FeatureStates hosts,
             Consensus consensus,
             Snapshots snapshots,
+            Archive archive,
             LogReader log,
             LongConsumer checkpoint) {}
 
@@ -72,6 +73,7 @@ final class LogThinning<S> {
         this.keeper = keeper;
         this.codec = new EventCodec(parts.hosts.all());
         this.thinning = new Thinning(world, parts.log.settings());
+        this.rows = new RowThinning(parts.archive);
         this.observer = observer;
     }
 
@@ -126,36 +128,6 @@ final class LogThinning<S> {
         open = Optional.empty();
     }
 
-    /** The needed events of a frame, as runs. */
-    private List<KeptRewrite.Run> sift(LogReader.Frame frame, NeededEvents<S> needed) {
-        List<KeptRewrite.Run> runs = new ArrayList<>();
-        Source source = new Source(frame.payload());
-        long end = frame.header().firstSequence() + frame.header().count();
-        long first = frame.header().firstSequence();
-        int from = 0;
-        for (long sequence = first; sequence <= end; sequence++) {
-            int to = source.position();
-            if (sequence == end || !isNeeded(codec.read(source), sequence, needed)) {
-                if (first < sequence) {
-                    runs.add(
-                            new KeptRewrite.Run(
-                                    first,
-                                    (int) (sequence - first),
-                                    Arrays.copyOfRange(frame.payload(), from, to)));
-                }
-                first = sequence + 1;
-                from = source.position();
-            }
-        }
-        return runs;
-    }
-
-    private boolean isNeeded(EventCodec.Found<?> found, long sequence, NeededEvents<S> needed) {
-        return FeatureStates.typed(keeper, found)
-                .filter(event -> needed.contains(event, sequence))
-                .isPresent();
-    }
-
     private interface Work {
         void run() throws IOException;
     }
@@ -170,6 +142,7 @@ final class LogThinning<S> {
         private long blockedBytes;
         private long freedBytes;
         private boolean isAtRest;
+        private RowThinning.Pass pass;
 
         Look(Cut cut, List<History.Begin> segments, long lacked, boolean mayKeep) {
             this.cut = cut;
@@ -184,6 +157,7 @@ final class LogThinning<S> {
             NeededEvents<S> needed = keeper.feature().neededEvents().orElseThrow().in(cut);
             Optional<Thinning.Step> step =
                     thinning.plan(segments, needed, new Thinning.Bounds(most, lacked, mayKeep));
+            pass = rows.pass(cut, needed);
             surveyNanos = world.clock().monotonicNanos() - began;
             blockedBytes = step.map(Thinning.Step::blockedBytes).orElse(Long.MAX_VALUE);
             isAtRest = thinning.isAtRest() && blockedBytes == 0;
@@ -193,7 +167,7 @@ final class LogThinning<S> {
                     || !thinning.strays(step.get().kept()).isEmpty()) {
                 change(step.get().kept());
             } else {
-                rewrite(thinning.rewrite(step.get(), frame -> sift(frame, needed)));
+                rewrite(thinning.rewrite(step.get(), new EventSieve<>(codec, keeper, needed)));
             }
         }
 
@@ -218,7 +192,13 @@ final class LogThinning<S> {
             thinning.save(kept);
             List<String> strays = thinning.strays(kept);
             if (strays.isEmpty()) {
-                end(false);
+                new SteppedWork(
+                                world,
+                                () -> !isClosed && pass.step(),
+                                () -> 1,
+                                () -> end(false),
+                                this::failed)
+                        .begin();
                 return;
             }
             History.Begin first = kept.logStart();

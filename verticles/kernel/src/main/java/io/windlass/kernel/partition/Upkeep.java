@@ -60,7 +60,7 @@ final class Upkeep {
         this.keeping = new LogKeeping(world, limits.keptNanos(), snapshots, reader, observer);
         var parts =
                 new LogThinning.Parts(
-                        tables, hosts, consensus, snapshots, reader, this::checkpoint);
+                        tables, hosts, consensus, snapshots, archive, reader, this::checkpoint);
         this.thinning =
                 hosts.keeper()
                         .filter(keeper -> limits.keptNanos() != Limits.State.FOR_EVER)

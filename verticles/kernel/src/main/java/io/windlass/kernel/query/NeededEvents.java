@@ -2,6 +2,8 @@ package io.windlass.kernel.query;
 
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.table.Cut;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -22,4 +24,12 @@ public interface NeededEvents<S> {
 
     /** False only if the event is not needed. */
     boolean contains(Event<S> event, long sequence);
+
+    /**
+     * For ageing tables whose rows expire: the first key words of the rows that are still looked
+     * up.
+     */
+    default Map<String, Set<Long>> scopes() {
+        return Map.of();
+    }
 }

@@ -153,7 +153,9 @@ final class AgeingTable<R> implements Table<R> {
         }
         boolean isEnough =
                 added * type.words() * Long.BYTES >= EARLY_BYTES && added >= marked / EARLY_SHARE;
-        if (isEnough && (type.isCold() || nowNanos - markedNanos > added * SLOW_NANOS_PER_ROW)) {
+        if (isEnough
+                && !type.isHot()
+                && (type.isCold() || nowNanos - markedNanos > added * SLOW_NANOS_PER_ROW)) {
             mark();
             early = marked;
         }

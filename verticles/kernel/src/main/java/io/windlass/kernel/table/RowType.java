@@ -59,6 +59,13 @@ public interface RowType<R> {
         return -1;
     }
 
+    /**
+     * For an ageing table, whether its rows stay until memory is tight, however slowly it grows.
+     */
+    default boolean isHot() {
+        return false;
+    }
+
     /** For an ageing table, whether even its new rows are seldom read, and so leave early. */
     default boolean isCold() {
         return false;

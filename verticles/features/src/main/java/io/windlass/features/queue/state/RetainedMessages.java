@@ -91,6 +91,11 @@ public final class RetainedMessages {
                         .isPresent();
     }
 
+    /** The generations of message ids that are still looked up, by table. */
+    public Map<String, Set<Long>> idGenerations() {
+        return MessageIds.live(cut);
+    }
+
     /** Whether a node of a lane's index leads to retained messages. */
     public boolean hasNode(TopicPartition.Id lane, IndexNode node) {
         return lane(lane).filter(found -> node.end() > found.start).isPresent();

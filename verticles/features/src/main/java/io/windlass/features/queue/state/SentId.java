@@ -5,7 +5,7 @@ import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.rule.Moment;
 
 /**
- * A {@code message_id} that was used.
+ * A {@code message_id} of a delayed message, or one from before format 3; see {@link UsedId}.
  *
  * @param offset of its message, {@link #DELAYED} if it has none yet
  * @param endsAtNanos when it may be used again

@@ -25,7 +25,9 @@ public final class Topics {
                                     Producer.ROWS,
                                     DeadLetter.ROWS),
                             Stream.concat(
-                                    ConsumerGroups.TABLES.stream(), Stream.of(StoredIndex.ROWS)))
+                                    ConsumerGroups.TABLES.stream(),
+                                    Stream.<RowType<?>>of(
+                                            StoredIndex.ROWS, IdWindow.ROWS, UsedId.ROWS)))
                     .toList();
 
     private static final int TRIMMED_MAX = 4_096;
@@ -45,6 +47,7 @@ public final class Topics {
     public final ConsumerGroups readers;
     public final DeadLetters deadLetters;
     public final Indexes indexes;
+    public final MessageIds messageIds;
     public final OrphanSearch orphans = new OrphanSearch(this);
 
     private final Records<Integer, Counter> counters;
@@ -60,6 +63,7 @@ public final class Topics {
         this.delayed = Delayed.ROWS.in(source);
         this.indexes = new Indexes(source, lanes, delayed);
         this.pages = indexes.pages;
+        this.messageIds = new MessageIds(source, this);
         this.producers = Producer.ROWS.in(source);
         this.producersByUse = producers.sortedBy(Producer::usedAtNanos);
         this.byNumber = topics.sortedBy(Topic::number);
@@ -102,11 +106,13 @@ public final class Topics {
         TopicPartition.Keeping keeping = TopicPartition.Keeping.of(topic.terms().retention());
         lanes(topic).forEach(lane -> lanes.put(lane.with(keeping, indexes.oldest(lane))));
         topics.put(topic);
+        messageIds.changed(topic);
     }
 
     /** Removes a topic; its messages are trimmed incrementally. */
     public void remove(Topic topic) {
         topics.remove(topic.id());
+        messageIds.removed(topic);
         used(Counter.CHANGES, next(Counter.CHANGES));
         for (TopicPartition lane : lanes(topic).toList()) {
             if (lane.isEmpty()) {

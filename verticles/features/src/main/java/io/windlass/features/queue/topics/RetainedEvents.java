@@ -9,6 +9,8 @@ import io.windlass.kernel.query.EventRange;
 import io.windlass.kernel.query.NeededEvents;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.table.Cut;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -31,6 +33,11 @@ public record RetainedEvents(RetainedMessages messages) implements NeededEvents<
         return event instanceof Sent sent
                 && IntStream.range(0, sent.puts().size())
                         .anyMatch(part -> contains(sent, part, sequence));
+    }
+
+    @Override
+    public Map<String, Set<Long>> scopes() {
+        return messages.idGenerations();
     }
 
     private boolean contains(Sent sent, int part, long sequence) {

@@ -46,6 +46,15 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
     }
 
     @Override
+    public long touch(Topics state) {
+        List<Id128> ids = parts.stream().flatMap(part -> part.id.stream()).toList();
+        if (!ids.isEmpty()) {
+            state.topics.find(topic).ifPresent(found -> state.messageIds.need(found, ids));
+        }
+        return 0;
+    }
+
+    @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Optional<Topic> found = state.topics.find(topic);
         if (found.isEmpty()) {
@@ -65,8 +74,20 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         List<Sent.Put> puts = new Putting(state, found.get(), moment).all(parts);
         Sent sent = new Sent(this, puts);
         return puts.stream().anyMatch(Sent.Put::isNew)
-                ? Outcome.logged(sent)
+                ? logged(sent, state, found.get(), moment)
                 : Outcome.answered(sent.answer(state, moment));
+    }
+
+    /** Begins a generation of ids first, if need be. During an upgrade a topic goes without one. */
+    private Outcome<Topics> logged(Sent sent, Topics state, Topic found, Moment moment) {
+        if (parts.stream().allMatch(part -> part.id.isEmpty())
+                || !state.messageIds.needsTurn(found, moment.timeNanos())) {
+            return Outcome.logged(sent);
+        }
+        boolean hasWindow = state.messageIds.window(found).isPresent();
+        return new Outcome.Logged<>(
+                List.of(new IdsTurned(new TurnIds(topic)), sent),
+                hasWindow ? List.of() : List.of(sent));
     }
 
     /** Checks only the first part, since an idempotent producer sends one batch per command. */
@@ -125,7 +146,15 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
                                                             new Sent.Put(
                                                                     used.partition(),
                                                                     used.offset(),
-                                                                    false)));
+                                                                    false)))
+                    .or(() -> firstInWindow(id));
+        }
+
+        private Optional<Sent.Put> firstInWindow(Id128 id) {
+            return state.messageIds
+                    .window(topic)
+                    .flatMap(window -> state.messageIds.find(topic, window, id, moment.timeNanos()))
+                    .map(used -> new Sent.Put(used.partition(), used.offset(), false));
         }
 
         private long offset(Part part) {

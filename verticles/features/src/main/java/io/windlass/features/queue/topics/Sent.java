@@ -64,7 +64,12 @@ public record Sent(Send cause, List<Put> puts) implements QueueEvent {
         Put put = puts.get(part);
         Optional<SentId.Id> id = sent.id().map(value -> new SentId.Id(topic.number(), value));
         long idEnd = moment.timeNanos() + topic.terms().retention().nanos();
-        id.ifPresent(one -> state.sentIds.put(new SentId(one, put.partition, put.offset, idEnd)));
+        if (id.isPresent()
+                && (put.offset == SentId.DELAYED
+                        || !state.messageIds.add(
+                                topic, id.get().message(), put.partition, put.offset, moment))) {
+            state.sentIds.put(new SentId(id.get(), put.partition, put.offset, idEnd));
+        }
         TopicPartition lane = state.lane(topic, put.partition);
         int bytes = sent.batch().size();
         if (put.offset == SentId.DELAYED) {

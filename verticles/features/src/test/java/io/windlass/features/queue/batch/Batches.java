@@ -87,7 +87,8 @@ public final class Batches {
 
     private static Batch summed(ByteBuffer batch) {
         int crc =
-                Hashes.crc32c(batch.array(), Batch.ATTRIBUTES, batch.capacity() - Batch.ATTRIBUTES);
+                Hashes.crc32c(
+                        Bytes.array(batch), Batch.ATTRIBUTES, batch.capacity() - Batch.ATTRIBUTES);
         return new Batch(batch.putInt(Batch.CRC, crc));
     }
 }

@@ -45,7 +45,7 @@ class TopicPartitionsModelTest {
                         bytesMax == Long.MAX_VALUE ? Optional.empty() : Optional.of(bytesMax));
         Topic topic = new Topic(new Topic.Id(0, "t"), 1, new Topic.Terms(1, retention, 5));
         topics.put(topic);
-        long pause = HOUR / 8 >> random.nextInt(6);
+        long pause = (HOUR / 8) >> random.nextInt(6);
         long end = 0;
         for (int i = 0; i < STEPS; i++) {
             now += (long) (random.nextDouble() * pause) / 1_000_000 * 1_000_000;

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.features.queue.Shop;
 import io.windlass.features.queue.state.TopicPartition;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class TopicsTest {
@@ -40,6 +42,27 @@ class TopicsTest {
         shop.pass(Duration.ofDays(15));
         shop.send("orders", "value", "paid", "message_id", "m-1");
         assertHas(shop.read("orders", 0, "offset", "3"), "end_offset", 4);
+    }
+
+    @Test
+    void anIdCountsForTheRetentionTimeWheneverItWasSent() {
+        shop.put("orders", "retention_hours", 10L, "retention_bytes", 1L);
+        Map<String, Integer> sentAtHour = new HashMap<>();
+        Map<String, String> answers = new HashMap<>();
+        Random random = new Random(1);
+        for (int hour = 0; hour < 100; hour++) {
+            String id = "m" + random.nextInt(8);
+            boolean isKnown = sentAtHour.getOrDefault(id, -10) > hour - 10;
+
+            String answer = shop.send("orders", "message_id", id);
+
+            assertEquals(isKnown, answer.equals(answers.put(id, answer)), id + " at " + hour);
+            if (!isKnown) {
+                sentAtHour.put(id, hour);
+            }
+            shop.pass(Duration.ofHours(1));
+        }
+        assertEquals(0, shop.state().sentIds.count());
     }
 
     @Test

@@ -1,0 +1,135 @@
+package io.windlass.features.queue.state;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.Cut;
+import io.windlass.kernel.table.Rows;
+import io.windlass.kernel.table.TableSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** The message ids of the topics that have an {@link IdWindow}, which only format 3 gives them. */
+public final class MessageIds {
+    private final Topics topics;
+    private final Rows<UsedId> used;
+    private final Records<Integer, IdWindow> windows;
+    private final SortedRecords<IdWindow> byDueTime;
+
+    MessageIds(TableSource source, Topics topics) {
+        this.topics = topics;
+        this.used = source.rows(UsedId.ROWS);
+        this.windows = IdWindow.ROWS.in(source);
+        this.byDueTime = windows.sortedBy(IdWindow::dueAtNanos);
+    }
+
+    public Optional<IdWindow> window(Topic topic) {
+        return windows.find(topic.number());
+    }
+
+    /** Declares ids for {@link #find}, so that those in files are fetched together. */
+    public void need(Topic topic, List<Id128> ids) {
+        IdWindow window = window(topic).orElseGet(() -> IdWindow.of(topic, 0, 0, 0));
+        for (Id128 id : ids) {
+            for (int age = 0; age < IdWindow.LIVE && age < window.generation(); age++) {
+                used.need(UsedId.key(window.scope(age), id));
+            }
+        }
+    }
+
+    /** The use of an id within the retention time. */
+    public Optional<UsedId> find(Topic topic, IdWindow window, Id128 id, long nowNanos) {
+        Optional<UsedId> found = Optional.empty();
+        for (int age = 0;
+                age < IdWindow.LIVE && age < window.generation() && found.isEmpty();
+                age++) {
+            found = used.lookUp(UsedId.key(window.scope(age), id));
+        }
+        return found.filter(
+                one -> one.sentAtNanos() + topic.terms().retention().nanos() > nowNanos);
+    }
+
+    /** Whether the topic needs a new generation before it takes an id. */
+    public boolean needsTurn(Topic topic, long nowNanos) {
+        return window(topic)
+                .filter(one -> one.turnedAtNanos() + topic.terms().retention().nanos() > nowNanos)
+                .isEmpty();
+    }
+
+    /** The committed topics whose older generation has expired. */
+    public List<Topic.Id> due(long nowNanos, int limit) {
+        return byDueTime.between(0, nowNanos, limit).stream()
+                .flatMap(one -> topics.byNumber.between(one.topic(), one.topic(), 1).stream())
+                .map(Topic::id)
+                .toList();
+    }
+
+    /** Begins a generation. */
+    public void turn(Topic topic, long nowNanos) {
+        IdWindow before = window(topic).orElseGet(() -> IdWindow.of(topic, 0, 0, 0));
+        windows.put(
+                IdWindow.of(
+                        topic,
+                        before.generation() + 1,
+                        nowNanos,
+                        Math.max(0, before.turnsLeft() - 1)));
+    }
+
+    /** Adds an id; false if the topic has no window. */
+    public boolean add(Topic topic, Id128 id, int partition, long offset, Moment moment) {
+        Optional<IdWindow> found = window(topic);
+        found.ifPresent(
+                window -> {
+                    used.add(
+                            new UsedId(
+                                    window.scope(0),
+                                    id,
+                                    moment.sequence(),
+                                    moment.timeNanos(),
+                                    partition,
+                                    offset));
+                    if (window.turnsLeft() < IdWindow.LIVE) {
+                        windows.put(
+                                IdWindow.of(
+                                        topic,
+                                        window.generation(),
+                                        window.turnedAtNanos(),
+                                        IdWindow.LIVE));
+                    }
+                });
+        return found.isPresent();
+    }
+
+    /** Follows a change of the topic's retention. */
+    void changed(Topic topic) {
+        window(topic)
+                .ifPresent(
+                        one ->
+                                windows.put(
+                                        IdWindow.of(
+                                                topic,
+                                                one.generation(),
+                                                one.turnedAtNanos(),
+                                                one.turnsLeft())));
+    }
+
+    void removed(Topic topic) {
+        window(topic).ifPresent(one -> windows.remove(one.topic()));
+    }
+
+    /** The generations in a cut that are still looked up, under the name of their table. */
+    static Map<String, Set<Long>> live(Cut cut) {
+        Set<Long> scopes = new HashSet<>();
+        IdWindow.ROWS.forEach(
+                cut,
+                window ->
+                        IntStream.range(0, IdWindow.LIVE)
+                                .forEach(age -> scopes.add(window.scope(age))));
+        return Map.of(UsedId.ROWS.name(), scopes);
+    }
+}

@@ -1,0 +1,86 @@
+package io.windlass.features.queue.state;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.RowType;
+
+/**
+ * A {@code message_id} of a message that was appended at once. Old rows leave memory for files.
+ *
+ * @param generation see {@link IdWindow#scope}
+ * @param sequence of the event with the message
+ */
+public record UsedId(
+        long generation,
+        Id128 message,
+        long sequence,
+        long sentAtNanos,
+        int partition,
+        long offset) {
+    static final RowType<UsedId> ROWS = new Layout();
+
+    private static final int SEQUENCE = 3;
+
+    /** The partition takes the bits above the offset. */
+    private static final int OFFSET_BITS = 54;
+
+    static Key key(long generation, Id128 message) {
+        return new Key(generation, message.high(), message.low(), 0);
+    }
+
+    private record Layout() implements RowType<UsedId> {
+        @Override
+        public String name() {
+            return "used-message-ids";
+        }
+
+        @Override
+        public int keyWords() {
+            return 3;
+        }
+
+        @Override
+        public boolean isAppendOnly() {
+            return true;
+        }
+
+        /**
+         * A retry has up to a thousand ids, and all decisions wait while they are read from files.
+         */
+        @Override
+        public boolean isHot() {
+            return true;
+        }
+
+        @Override
+        public int sequenceWord() {
+            return SEQUENCE;
+        }
+
+        @Override
+        public int words() {
+            return 6;
+        }
+
+        @Override
+        public void write(UsedId row, long[] words, int at) {
+            words[at] = row.generation;
+            words[at + 1] = row.message.high();
+            words[at + 2] = row.message.low();
+            words[at + SEQUENCE] = row.sequence;
+            words[at + 4] = row.sentAtNanos;
+            words[at + 5] = (long) row.partition << OFFSET_BITS | row.offset;
+        }
+
+        @Override
+        public UsedId read(long[] words, int at) {
+            return new UsedId(
+                    words[at],
+                    new Id128(words[at + 1], words[at + 2]),
+                    words[at + SEQUENCE],
+                    words[at + 4],
+                    (int) (words[at + 5] >>> OFFSET_BITS),
+                    words[at + 5] & ((1L << OFFSET_BITS) - 1));
+        }
+    }
+}
