@@ -29,7 +29,7 @@ public final class RowThinning {
      * Begins a pass over the new files, and over all files of a table in which a scope has ended.
      */
     public Pass pass(Cut cut, NeededEvents<?> needed) {
-        return new Pass(cut, new TreeMap<>(needed.scopes()));
+        return new Pass(cut, needed.scopes());
     }
 
     /** One pass, in steps. */
@@ -38,9 +38,9 @@ public final class RowThinning {
         private final TreeMap<String, Set<Long>> left;
         private Optional<SealedThinning> work = Optional.empty();
 
-        private Pass(Cut cut, TreeMap<String, Set<Long>> left) {
+        private Pass(Cut cut, Map<String, Set<Long>> scopes) {
             this.cut = cut;
-            this.left = left;
+            this.left = new TreeMap<>(scopes);
         }
 
         /** Takes the next step; false after the last. */
