@@ -186,7 +186,14 @@ final class Node {
 
     private NodeMetrics metrics(OutboundWiring out) {
         return new NodeMetrics(
-                config, vertx, registry, out, disk.root(), this::link, partitions, this::hasDiskRoom);
+                config,
+                vertx,
+                registry,
+                out,
+                disk.root(),
+                this::link,
+                partitions,
+                this::hasDiskRoom);
     }
 
     /** Also called while the node is wired, before it has partitions. */

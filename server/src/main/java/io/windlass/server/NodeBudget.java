@@ -59,7 +59,8 @@ record NodeBudget(
     }
 
     private Optional<Shortage> shortage(Systems.Name system) {
-        Optional<Shortage> outside = system == Systems.Name.METRICS ? ofSamples.get() : Optional.empty();
+        Optional<Shortage> outside =
+                system == Systems.Name.METRICS ? ofSamples.get() : Optional.empty();
         return outside.or(
                 () ->
                         features.stream()

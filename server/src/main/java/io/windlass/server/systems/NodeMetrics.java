@@ -1,11 +1,11 @@
 package io.windlass.server.systems;
 
-import io.windlass.kernel.partition.Headroom.Shortage;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.kernel.effect.Outside;
+import io.windlass.kernel.partition.Headroom.Shortage;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.metrics.Metrics;
 import io.windlass.metrics.NodeAlerts;

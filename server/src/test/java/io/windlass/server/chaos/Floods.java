@@ -144,8 +144,8 @@ record Floods(Client http, int redisPort) {
         LocalDate today = LocalDate.now(ZoneOffset.UTC);
         String room = "{\"name\":\"Room\",\"rooms\":10,\"guests\":2,\"rate\":\"90.00\"}";
         String changes =
-                "{\"changes\":[{\"room_type\":\"%s\",\"from\":\"%s\",\"to\":\"%s\",\"rate\":\"120\"}]}"
-                        .formatted(type, today.plusDays(1), today.plusYears(9));
+                "{\"changes\":[{\"room_type\":\"%s\",\"from\":\"%s\",\"to\":\"%s\",%s}]}"
+                        .formatted(type, today.plusDays(1), today.plusYears(9), "\"rate\":\"120\"");
         return isTaken(http.put(hotel, "{\"name\":\"Harbour\",\"currency\":\"USD\"}"))
                 && isTaken(http.put(hotel + "/room-types/" + type, room))
                 && isTaken(http.post(hotel + "/inventory", changes));
