@@ -13,6 +13,8 @@ import io.windlass.server.it.harness.RunningServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -59,12 +61,19 @@ class BudgetIT {
     @Test
     void aTenantBeyondItsShareOpensNothingWhileOthersDoAndItsMoneyMoves() throws Exception {
         KeySecret greedy = KeySecret.draw(new SecureRandom());
+        KeySecret hotelier = KeySecret.draw(new SecureRandom());
         KeySecret other = KeySecret.draw(new SecureRandom());
         Launch launch =
                 Launch.on(data)
                         .with("memory.tables=40000000")
-                        .with("memory.tenants=7=1%")
-                        .with("http.keys=" + line(greedy, 7) + "," + line(other, 8));
+                        .with("memory.tenants=7=1%,9=1%")
+                        .with(
+                                "http.keys="
+                                        + line(greedy, 7)
+                                        + ","
+                                        + line(other, 8)
+                                        + ","
+                                        + line(hotelier, 9));
         try (RunningServer server = launch.startReady()) {
             Client open = server.client();
             Client seven = new Client(open.base(), open.http(), greedy.text());
@@ -74,6 +83,10 @@ class BudgetIT {
             untilRefused(n -> seven.put("/v1/accounts/a" + n, accountWithMetadata()));
             eight.put("/v1/accounts/a0", accountWithMetadata()).expect(201);
             seven.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", "a0", "1", "t")).expect(200);
+
+            Client nine = new Client(open.base(), open.http(), hotelier.text());
+            nine.put("/v1/hotels/h", "{\"name\":\"Harbour\",\"currency\":\"USD\"}").expect(201);
+            untilRefused(n -> openNights(nine, "t" + Math.min(n, 50)));
 
             seven.post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
             untilRefused(n -> seven.post("/v1/leaderboards/chess/scores/batch", scores(n)));
@@ -91,6 +104,17 @@ class BudgetIT {
                         .findFirst()
                         .orElseThrow();
         assertTrue(refusal.body().contains("this tenant's share"), refusal.body());
+    }
+
+    /** Two years of a room type. Fifty types alone stay far below a share, their nights do not. */
+    private static Got openNights(Client http, String type) {
+        String room = "{\"name\":\"Room\",\"rooms\":10,\"guests\":2,\"rate\":\"90.00\"}";
+        http.put("/v1/hotels/h/room-types/" + type, room);
+        LocalDate from = LocalDate.now(ZoneOffset.UTC).plusDays(1);
+        String change =
+                "{\"room_type\":\"%s\",\"from\":\"%s\",\"to\":\"%s\",\"rate\":\"120\"}"
+                        .formatted(type, from, from.plusYears(2));
+        return http.post("/v1/hotels/h/inventory", "{\"changes\":[" + change + "]}");
     }
 
     private static String accountWithMetadata() {

@@ -3,9 +3,11 @@ package io.windlass.features.friends;
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.StoredCodes;
+import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import java.time.Duration;
+import java.util.function.BiConsumer;
 
 /**
  * Two friends and how they see each other.
@@ -134,6 +136,17 @@ record Friendship(
         @Override
         public String name() {
             return "friendships";
+        }
+
+        @Override
+        public void charge(Cut cut, BiConsumer<Integer, Long> tenantBytes) {
+            cut.forEach(
+                    this,
+                    row -> {
+                        byte[] ids = cut.bytes(row.pair);
+                        long bytes = (long) words() * Long.BYTES + INDEX_BYTES + ids.length;
+                        tenantBytes.accept(Pair.read(ids).tenant(), bytes);
+                    });
         }
 
         @Override

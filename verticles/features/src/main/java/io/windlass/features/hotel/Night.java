@@ -11,7 +11,8 @@ import java.util.Optional;
  */
 record Night(Id id, int taken, Terms terms) {
     static final RecordTable<Id, Night> ROWS =
-            RecordTable.of("hotel-nights", Id.class, Night.class);
+            RecordTable.of("hotel-nights", Id.class, Night.class)
+                    .ownedBy(RoomType.ROWS, RoomType::number, row -> row.id().roomType());
 
     /** Names a night by the number of the type of room. */
     record Id(int roomType, LocalDate date) {}

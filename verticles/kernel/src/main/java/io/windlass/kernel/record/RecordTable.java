@@ -10,11 +10,15 @@ import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.ToIntFunction;
 
 /**
  * A table whose rows are records, and whose layout is that of their components.
@@ -42,6 +46,11 @@ public final class RecordTable<K, R> implements RowType<long[]> {
     private final int words;
     private final boolean hasText;
 
+    /**
+     * Finds the tenants of rows in a cut; empty if rows have none. Set once, by the declaration.
+     */
+    private Optional<Function<Cut, Function<R, Integer>>> tenants;
+
     private RecordTable(String name, RecordKind row, Kind key) {
         this.name = name;
         this.row = row;
@@ -54,6 +63,10 @@ public final class RecordTable<K, R> implements RowType<long[]> {
         skip(end);
         this.words = end.count();
         this.hasText = end.hasText();
+        this.tenants =
+                Tenants.exist(row.type())
+                        ? Optional.of(cut -> one -> Tenants.of(one).orElseThrow())
+                        : Optional.empty();
     }
 
     private void skip(RowPlace place) {
@@ -88,6 +101,27 @@ public final class RecordTable<K, R> implements RowType<long[]> {
         return new RecordTable<>(name, kind, first);
     }
 
+    /**
+     * Completes the declaration of rows that name no tenant, but the number of a row in {@code
+     * owners} that does. Their memory counts for that tenant.
+     */
+    public <O> RecordTable<K, R> ownedBy(
+            RecordTable<?, O> owners, ToIntFunction<O> number, ToIntFunction<R> owner) {
+        tenants =
+                Optional.of(
+                        cut -> {
+                            Map<Integer, Integer> byNumber = new HashMap<>();
+                            owners.forEach(
+                                    cut,
+                                    one ->
+                                            byNumber.put(
+                                                    number.applyAsInt(one),
+                                                    Tenants.of(one).orElseThrow()));
+                            return one -> byNumber.get(owner.applyAsInt(one));
+                        });
+        return this;
+    }
+
     /** This table's rows in {@code source}. */
     public Records<K, R> in(TableSource source) {
         return new Records<>(this, source.rows(this), source.bytes());
@@ -100,9 +134,10 @@ public final class RecordTable<K, R> implements RowType<long[]> {
 
     @Override
     public void charge(Cut cut, BiConsumer<Integer, Long> tenantBytes) {
-        if (isAgeing() || !Tenants.exist(row.type())) {
+        if (tenants.isEmpty()) {
             return;
         }
+        Function<R, Integer> tenantOf = tenants.get().apply(cut);
         cut.forEach(
                 this,
                 one -> {
@@ -115,7 +150,9 @@ public final class RecordTable<K, R> implements RowType<long[]> {
                                         bytes[0] += text.length;
                                         return text;
                                     });
-                    tenantBytes.accept(Tenants.of(decoded).orElseThrow(), bytes[0]);
+                    // Rows whose owner is deleted are on their way out.
+                    Optional.ofNullable(tenantOf.apply(decoded))
+                            .ifPresent(tenant -> tenantBytes.accept(tenant, bytes[0]));
                 });
     }
 

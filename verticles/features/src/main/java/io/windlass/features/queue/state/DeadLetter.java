@@ -23,7 +23,8 @@ public record DeadLetter(
         long diedAtNanos,
         long endsAtNanos) {
     static final RecordTable<Id, DeadLetter> ROWS =
-            RecordTable.of("dead-letters", Id.class, DeadLetter.class);
+            RecordTable.of("dead-letters", Id.class, DeadLetter.class)
+                    .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
 
     private static final int NUMBER_BITS = 32;
     private static final long NUMBERS = (1L << NUMBER_BITS) - 1;

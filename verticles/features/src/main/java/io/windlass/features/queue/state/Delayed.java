@@ -13,7 +13,8 @@ import java.util.Optional;
 public record Delayed(
         Id id, TopicPartition.Id lane, int bytes, long deliverAtNanos, Optional<SentId.Id> sentId) {
     static final RecordTable<Id, Delayed> ROWS =
-            RecordTable.of("delayed-messages", Id.class, Delayed.class);
+            RecordTable.of("delayed-messages", Id.class, Delayed.class)
+                    .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
 
     private static final long DELIVERED = Long.MAX_VALUE;
 

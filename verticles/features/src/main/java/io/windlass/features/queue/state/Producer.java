@@ -15,7 +15,8 @@ import java.util.Optional;
  */
 public record Producer(Id id, int epoch, List<Counted> batches, long usedAtNanos) {
     static final RecordTable<Id, Producer> ROWS =
-            RecordTable.of("queue-producers", Id.class, Producer.class);
+            RecordTable.of("queue-producers", Id.class, Producer.class)
+                    .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
 
     /** The maximum number of requests that a producer has in flight. */
     private static final int BATCHES_MAX = 5;

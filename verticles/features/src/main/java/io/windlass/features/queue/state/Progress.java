@@ -30,7 +30,8 @@ public record Progress(
         long deadAtNanos,
         List<Span> spans) {
     static final RecordTable<Id, Progress> ROWS =
-            RecordTable.of("group-progress", Id.class, Progress.class);
+            RecordTable.of("group-progress", Id.class, Progress.class)
+                    .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
 
     /**
      * New messages are delivered only while fewer than this many are unacknowledged. One poll adds

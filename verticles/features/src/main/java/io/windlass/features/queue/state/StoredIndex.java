@@ -25,7 +25,8 @@ public record StoredIndex(
     static final int ROOTS_MAX = IndexNode.CHILDREN * 20;
 
     static final RecordTable<TopicPartition.Id, StoredIndex> ROWS =
-            RecordTable.of("stored-indexes", TopicPartition.Id.class, StoredIndex.class);
+            RecordTable.of("stored-indexes", TopicPartition.Id.class, StoredIndex.class)
+                    .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
 
     IndexNode newest() {
         return roots.get(roots.size() - 1);

@@ -24,7 +24,8 @@ public record TopicPartition(
         Keeping keeping,
         long dueAtNanos) {
     static final RecordTable<Id, TopicPartition> ROWS =
-            RecordTable.of("lanes", Id.class, TopicPartition.class);
+            RecordTable.of("lanes", Id.class, TopicPartition.class)
+                    .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
 
     private static final long NEVER = Long.MAX_VALUE;
 
