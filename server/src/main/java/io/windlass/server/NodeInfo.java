@@ -116,7 +116,13 @@ final class NodeInfo implements NodeStatus {
     @Override
     public Optional<Unavailable> trouble() {
         if (!service.isOpen()) {
-            return Optional.of(new Unavailable(Reason.STARTING, data.waitsFor()));
+            String why =
+                    partitions.standings().stream()
+                            .filter(ReplicaStatus::hasFailed)
+                            .map(ReplicaStatus::trouble)
+                            .findFirst()
+                            .orElseGet(data::waitsFor);
+            return Optional.of(new Unavailable(Reason.STARTING, why));
         }
         if (!partitions.isComplete()) {
             return Optional.of(

@@ -38,7 +38,7 @@ final class NodePorts {
     private final QueuePort queue;
     private final ReplyRoom replies;
 
-    /** Leaves a quarter to the binary port, which serves the wallet. */
+    /** Leaves a quarter to the wallet. */
     private final ReplyRoom otherReplies;
 
     NodePorts(
@@ -77,7 +77,9 @@ final class NodePorts {
         HttpSettings http = config.http().settings();
         OpenConnections all = new OpenConnections(config.memory().pool(MemoryPart.CONNECTIONS));
         var bodies = config.memory().pool(MemoryPart.REQUESTS);
-        SharedHttp shared = SharedHttp.of(registry, access.callers(), bodies, all);
+        SharedHttp shared =
+                SharedHttp.of(registry, access.callers(), bodies, all)
+                        .withReplies(otherReplies.pool(), replies.pool());
         SharedHttp open = metrics.serve(shared, info.version());
         SharedBinary alone =
                 SharedBinary.of(registry, shared.callers(), all, shared.allBodies(), replies);

@@ -34,8 +34,8 @@ public record MemoryBudget(long heapBytes, Map<MemoryPart, MemoryPool> pools) {
     /** The parts without a setting keep this share of the heap, whatever released settings say. */
     private static final int REST_PERCENT_MIN = 10;
 
-    /** With less, a partition could not batch its commands. */
-    private static final int QUEUED_MIN = 1 << 20;
+    /** With less, a partition would refuse a part of the largest batch. */
+    private static final int QUEUED_MIN = 7 << 20;
 
     private static final int WHOLE = 100;
     private static final String OTHER_TENANTS = "default";

@@ -1,20 +1,24 @@
 package io.windlass.server.it.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.edge.access.KeySecret;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -93,6 +97,33 @@ class BudgetIT {
             String cafe = "{\"name\":\"Cafe\",\"latitude\":1,\"longitude\":1}";
             seven.put("/v1/businesses/cafe", cafe).expect(507);
             eight.put("/v1/businesses/cafe", cafe).expect(201);
+        }
+    }
+
+    @Test
+    void clientsThatDoNotReadLargeMessagesStayWithinTheMemoryForReplies() throws Exception {
+        Launch launch = Launch.on(data).withVariable("JDK_JAVA_OPTIONS=-Xmx200m");
+        List<Socket> deaf = new ArrayList<>();
+        try (RunningServer server = launch.startReady()) {
+            Client http = server.client();
+            http.put("/v1/topics/b", "{}").expect(201);
+            String large = "{\"messages\":[{\"value\":\"" + "x".repeat(900_000) + "\"}]}";
+            IntStream.range(0, 12)
+                    .forEach(i -> http.post("/v1/topics/b/messages", large).expect(200));
+            for (int i = 0; i < 50; i++) {
+                deaf.add(new Socket(http.base().getHost(), http.base().getPort()));
+                String live =
+                        "GET /v1/topics/b/live?partition=0&offset=0 HTTP/1.1\r\nHost: x\r\n\r\n";
+                deaf.get(i).getOutputStream().write(live.getBytes(UTF_8));
+            }
+            String page = "/v1/topics/b/partitions/0/messages";
+
+            Await.until(() -> http.get(page).body().contains("the memory for replies"));
+            for (Socket socket : deaf) {
+                socket.close();
+            }
+            Await.until(() -> http.get(page).status() == 200);
+            assertFalse(server.stderr().contains("OutOfMemoryError"), server::stderr);
         }
     }
 

@@ -189,14 +189,16 @@ public final class FileDisk implements Disk, Closeable {
 
     @Override
     public boolean hasRoom(long bytes) throws IOException {
-        if (spares.has(bytes) || Space.has(root, Math.min(bytes, ROOM_BYTES), Space.AHEAD)) {
+        if (spares.count(bytes) > 0 || Space.has(root, Math.min(bytes, ROOM_BYTES), Space.AHEAD)) {
             return true;
         }
         used.clear();
         return Space.has(root, Math.min(bytes, ROOM_BYTES), Space.AHEAD);
     }
 
-    /** Under pressure, gives back the files that are kept only to save time. */
+    /**
+     * Under pressure, deletes the used files. Spares stay, since other programs cannot take them.
+     */
     @Override
     public DiskPressure pressure() throws IOException {
         DiskPressure pressure = budget.pressure();
@@ -204,9 +206,18 @@ public final class FileDisk implements Disk, Closeable {
             ballast.keep();
         } else {
             used.clear();
-            spares.clear();
         }
         return pressure;
+    }
+
+    @Override
+    public int spares(long bytes) {
+        return spares.count(bytes);
+    }
+
+    @Override
+    public boolean reclaim() throws IOException {
+        return spares.deleteOne();
     }
 
     /** Stops preallocation, closes all open files and releases the directory lock. */

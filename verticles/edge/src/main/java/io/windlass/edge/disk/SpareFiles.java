@@ -48,9 +48,9 @@ final class SpareFiles implements Closeable {
         return spares.isEmpty() ? Optional.empty() : Optional.of(spares.remove(0));
     }
 
-    /** Whether a full spare of this size is available. */
-    synchronized boolean has(long bytes) {
-        return !readyOf(bytes).isEmpty();
+    /** The number of full spares of this size. */
+    synchronized int count(long bytes) {
+        return readyOf(bytes).size();
     }
 
     /**
@@ -69,13 +69,15 @@ final class SpareFiles implements Closeable {
         }
     }
 
-    /** Deletes the full spares to free their space. */
-    synchronized void clear() throws IOException {
+    /** Deletes a full spare to free its space; false if there is none. */
+    synchronized boolean deleteOne() throws IOException {
         for (List<Path> spares : ready.values()) {
-            while (!spares.isEmpty()) {
+            if (!spares.isEmpty()) {
                 Files.deleteIfExists(spares.remove(0));
+                return true;
             }
         }
+        return false;
     }
 
     @Override

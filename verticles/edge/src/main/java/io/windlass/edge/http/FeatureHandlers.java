@@ -1,9 +1,9 @@
 package io.windlass.edge.http;
 
-import io.windlass.edge.http.batch.HeavyWork;
 import io.windlass.edge.http.batch.HttpBatchHandler;
 import io.windlass.edge.http.connection.Connections;
 import io.windlass.edge.http.endpoint.EndpointHandler;
+import io.windlass.edge.http.handler.HeavyWork;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.PathTrie;
 import io.windlass.edge.http.handler.SharedHttp;
@@ -51,9 +51,10 @@ record FeatureHandlers(
         if (endpoint.verb() instanceof Verb.Watch<S> watch) {
             return WatchHandler.of(feature, endpoint, watch, service, shared, connections);
         }
+        HeavyWork own = heavy.of(feature.priority());
         int body = Math.max(bodyBytesMax, endpoint.bodyBytes());
         return endpoint.verb() instanceof Verb.Batch<S> batch
-                ? HttpBatchHandler.of(feature, endpoint, batch, service, shared, heavy)
-                : EndpointHandler.of(feature, endpoint, service, shared, body);
+                ? HttpBatchHandler.of(feature, endpoint, batch, service, shared, own)
+                : EndpointHandler.of(feature, endpoint, service, shared, own, body);
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.windlass.base.client.Await;
@@ -83,7 +84,7 @@ class FullDiskTest {
     }
 
     @Test
-    void sparesLeaveTheReserveAloneAndGoWhenItIsTouched() throws Exception {
+    void sparesLeaveTheReserveAloneAndGiveTheirSpaceOnDemand() throws Exception {
         try (FileDisk disk = FileDisk.open(mount, 1L << 50, 4 * MIB)) {
             disk.create("a", 6 * MIB).close();
             disk.awaitFilled();
@@ -91,7 +92,9 @@ class FullDiskTest {
 
             Files.write(mount.resolve("other"), new byte[9 << 20]);
             Await.until(() -> pressure(disk) != DiskPressure.NONE);
-            assertEquals(List.of(), FileNames.filesIn(FileNames.spares(mount)));
+            assertEquals(1, disk.spares(6 * MIB));
+            assertTrue(disk.reclaim());
+            assertFalse(disk.reclaim());
             Await.until(() -> pressure(disk) == DiskPressure.NONE);
         }
     }

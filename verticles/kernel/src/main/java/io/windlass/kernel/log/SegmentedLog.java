@@ -88,14 +88,19 @@ public final class SegmentedLog implements Closeable {
     public boolean hasRoom(int bytes) throws IOException {
         long end = offset + staged.position() + bytes;
         if (end <= file.bytes()) {
-            return file.prepare(end);
+            return prepare(end);
         }
-        return file.prepare(file.bytes()) && disk.hasRoom(settings.segmentBytes());
+        return prepare(file.bytes()) && disk.hasRoom(settings.segmentBytes());
     }
 
-    /** The bytes that can be appended without any free space on the disk. */
+    private boolean prepare(long end) throws IOException {
+        return file.prepare(end) || (disk.reclaim() && file.prepare(end));
+    }
+
+    /** The bytes that can be appended without any free space, leaving one spare to other logs. */
     public long preparedBytes() {
-        return file.preparedBytes() - offset - staged.position();
+        long spares = Math.max(0, disk.spares(settings.segmentBytes()) - 1);
+        return file.preparedBytes() - offset - staged.position() + spares * settings.segmentBytes();
     }
 
     /** Removes the frames from {@code index} on, which must still be tracked. */

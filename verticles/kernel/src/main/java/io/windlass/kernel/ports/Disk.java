@@ -76,4 +76,16 @@ public interface Disk extends ReadableDisk {
     default DiskPressure pressure() throws IOException {
         return DiskPressure.NONE;
     }
+
+    /**
+     * The number of files of {@code bytes} that {@link #create} can make without any free space.
+     */
+    default int spares(long bytes) {
+        return 0;
+    }
+
+    /** Frees space that is set aside for later files; false if there is none. */
+    default boolean reclaim() throws IOException {
+        return false;
+    }
 }

@@ -32,9 +32,6 @@ public final class RaftConsensus implements Consensus {
     /** More frames than a partition proposes before it learns that the disk is full. */
     private static final int RESERVED_FRAMES = 3;
 
-    /** Space for the frames of commands that free room, more than a step of preallocation. */
-    private static final long FREEING_BYTES = 2L << 20;
-
     private static final long LOOK_NANOS = 250_000_000L;
 
     /** The bytes written between two snapshot positions, which a restart reads again. */
@@ -317,10 +314,13 @@ public final class RaftConsensus implements Consensus {
         }
     }
 
-    /** Preallocated space is the log's own, so the wallet uses it however full the disk is. */
+    /**
+     * Preallocated space is the log's own, so the wallet uses it however full the disk is. One
+     * frame of it stays for commands that free room.
+     */
     private DiskPressure pressure() throws IOException {
         DiskPressure ofDisk = world.disk().pressure();
-        long needed = (long) RESERVED_FRAMES * settings.log().frameBytesMax() + FREEING_BYTES;
+        long needed = (RESERVED_FRAMES + 1L) * settings.log().frameBytesMax();
         return ofDisk == DiskPressure.CRITICAL && log.preparedBytes() > needed
                 ? DiskPressure.HIGH
                 : ofDisk;

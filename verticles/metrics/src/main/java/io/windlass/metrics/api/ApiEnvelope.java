@@ -69,7 +69,12 @@ final class ApiEnvelope {
 
     /** The answer to a request that met trouble of the store. */
     static ApiAnswer failed(String message) throws IOException {
-        return error(FAILED, "internal", message);
+        return String.valueOf(message).contains("No space left on device")
+                ? error(
+                        WriteApi.INSUFFICIENT_STORAGE,
+                        "unavailable",
+                        "the disk is full: free disk space")
+                : error(FAILED, "internal", message);
     }
 
     static ApiAnswer busy() throws IOException {

@@ -10,7 +10,7 @@ record WriteApi(RemoteWrite write) implements ApiHandler.Call {
     static final int BODY_BYTES = 8 << 20;
 
     private static final int UNAVAILABLE = 503;
-    private static final int INSUFFICIENT_STORAGE = 507;
+    static final int INSUFFICIENT_STORAGE = 507;
 
     /**
      * Stores the valid samples. Answers 400 if others are refused, so that the sender does not

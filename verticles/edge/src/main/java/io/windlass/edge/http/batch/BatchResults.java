@@ -157,9 +157,10 @@ public final class BatchResults {
             out.writeFieldName(OUTCOME);
             out.writeString(ProblemKind.NOT_EXECUTED);
         }
-        // The code alone does not tell memory from disk.
+        // The code alone does not tell memory from disk, nor that the id is still free.
         if (answer instanceof Unavailable full
                 && full.reason() == Unavailable.Reason.STORAGE_FULL) {
+            out.writeStringField(OUTCOME.getValue(), ProblemKind.NOT_EXECUTED);
             out.writeStringField("detail", full.detail());
         }
         if (answer instanceof Malformed malformed) {

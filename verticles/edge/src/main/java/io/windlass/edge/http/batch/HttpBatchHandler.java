@@ -2,6 +2,7 @@ package io.windlass.edge.http.batch;
 
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.handler.BodyLimit;
+import io.windlass.edge.http.handler.HeavyWork;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.HttpMeters;

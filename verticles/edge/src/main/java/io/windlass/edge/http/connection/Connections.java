@@ -31,7 +31,8 @@ import java.util.function.Consumer;
  * </pre>
  *
  * <p>A client that pipelines requests must read the responses. Until it does, its input is not
- * read, and it is closed as idle after {@code times.idle}.
+ * read, and it is closed as idle after {@code times.idle}. So is the client of a stream that reads
+ * nothing.
  *
  * <p>The minimum body rate follows Apache's mod_reqtimeout. Timeouts are checked by a periodic
  * sweep rather than a timer per request. Used on the server's loop.
@@ -66,10 +67,25 @@ public final class Connections {
         private final String address;
         private boolean isIdle;
         private long sinceNanos;
+        private long unreadPlace;
+        private long readNanos;
 
         State(String address, long openedNanos) {
             this.address = address;
             sinceNanos = openedNanos;
+        }
+
+        /** The time for which the client of a stream has not taken a byte that waits for it. */
+        long stalledNanos(Channel channel, long nowNanos) {
+            ChannelOutboundBuffer unread = channel.unsafe().outboundBuffer();
+            Object first = unread == null ? null : unread.current();
+            long place =
+                    first == null ? 0 : System.identityHashCode(first) + unread.currentProgress();
+            if (place == 0 || place != unreadPlace) {
+                unreadPlace = place;
+                readNanos = nowNanos;
+            }
+            return nowNanos - readNanos;
         }
     }
 
@@ -129,6 +145,11 @@ public final class Connections {
         } else if (request.response().ended()) {
             state.isIdle = true;
             state.sinceNanos = nowNanos;
+        } else {
+            closeAfter(
+                    times.idle(),
+                    state.stalledNanos(HttpGate.channel(connection), nowNanos),
+                    connection);
         }
     }
 

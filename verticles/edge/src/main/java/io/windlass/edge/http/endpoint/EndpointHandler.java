@@ -3,6 +3,7 @@ package io.windlass.edge.http.endpoint;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.handler.BodyLimit;
+import io.windlass.edge.http.handler.HeavyWork;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.HttpMeters;
@@ -12,6 +13,7 @@ import io.windlass.edge.request.EndpointCall;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Service;
+import io.windlass.kernel.ports.MemoryPool;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +23,8 @@ import java.util.Optional;
  * @param call the endpoint
  * @param gate admits or refuses callers
  * @param body the body size limit
+ * @param heavy parses large bodies off the event loop
+ * @param replies the memory for large answers
  * @param rows the shape of the result, if it is a paginated list
  */
 public record EndpointHandler<S>(
@@ -28,16 +32,25 @@ public record EndpointHandler<S>(
         HttpGate gate,
         HttpMeters.EndpointMeter meter,
         BodyLimit body,
+        HeavyWork heavy,
+        MemoryPool replies,
         Optional<ListedRows.Shape> rows)
         implements HttpHandler {
 
     public static <S> EndpointHandler<S> of(
-            Feature<S> feature, Endpoint<S> endpoint, Service service, SharedHttp shared, int max) {
+            Feature<S> feature,
+            Endpoint<S> endpoint,
+            Service service,
+            SharedHttp shared,
+            HeavyWork heavy,
+            int max) {
         return new EndpointHandler<>(
                 EndpointCall.of(feature, endpoint, service),
                 new HttpGate(shared.callers()),
                 shared.meters().of(endpoint.method() + " " + endpoint.path(), service),
                 new BodyLimit(max, shared.bodies(feature)),
+                heavy,
+                shared.replies(feature),
                 ListedRows.Shape.of(endpoint));
     }
 

@@ -5,9 +5,11 @@ import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.BodyLimit;
+import io.windlass.edge.http.handler.HeavyWork;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.listener.LargeReply;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
@@ -79,7 +81,12 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
         try {
             handler.meter()
                     .answered(
-                            Responder.send(request.response(), reply, handler.mediaType()),
+                            Responder.send(
+                                    request.response(),
+                                    reply,
+                                    handler.mediaType(),
+                                    Optional.of(
+                                            new LargeReply(handler.replies(), !handler.hasBody()))),
                             startNanos);
         } catch (RuntimeException | Error bug) {
             fail(bug);
@@ -95,9 +102,32 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
                 return;
             }
             String parameters = query == null ? "" : query;
-            Read<Request> read =
-                    call.reader().read(known.principal(), path, parameters, bytes, header());
-            call.serve(known, read, this).ifPresent(this::answer);
+            Optional<String> header = header();
+            if (HeavyWork.isLight(bytes.length)) {
+                serve(call.reader().read(known.principal(), path, parameters, bytes, header));
+                return;
+            }
+            handler.heavy()
+                    .run(
+                            bytes.length,
+                            () ->
+                                    call.reader()
+                                            .read(
+                                                    known.principal(),
+                                                    path,
+                                                    parameters,
+                                                    bytes,
+                                                    header))
+                    .onSuccess(this::serve)
+                    .onFailure(this::fail);
+        } catch (RuntimeException | Error bug) {
+            fail(bug);
+        }
+    }
+
+    private void serve(Read<Request> read) {
+        try {
+            call.serve(caller.orElseThrow(), read, this).ifPresent(this::answer);
         } catch (RuntimeException | Error bug) {
             fail(bug);
         }

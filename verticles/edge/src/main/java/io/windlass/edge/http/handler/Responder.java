@@ -8,6 +8,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.access.Credentials;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.listener.InternalErrors;
+import io.windlass.edge.listener.LargeReply;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.partition.Freshness;
@@ -49,6 +50,18 @@ public final class Responder {
      * Sends a reply, with the media type {@code type} if it is a success, and returns the status.
      */
     public static int send(HttpServerResponse response, Reply reply, CharSequence type) {
+        return send(response, reply, type, Optional.empty());
+    }
+
+    /**
+     * The same, and counts a large body in {@code unread} until it is written. If that memory is
+     * taken, the client learns only that it has to ask again.
+     */
+    public static int send(
+            HttpServerResponse response,
+            Reply reply,
+            CharSequence type,
+            Optional<LargeReply> unread) {
         MultiMap headers = response.headers();
         if (!reply.positions().isEmpty()) {
             headers.add(POSITION, reply.position());
@@ -56,13 +69,19 @@ public final class Responder {
         if (reply.replayed()) {
             headers.add(REPLAYED, TRUE);
         }
-        Answer answer = reply.answer();
-        if (answer instanceof Answer.Accepted accepted) {
-            int status = accepted.success().status();
-            send(response, status, type, JsonWriter.write(accepted.document()));
-            return status;
+        if (!(reply.answer() instanceof Answer.Accepted accepted)) {
+            return send(response, Problem.of(reply.answer()));
         }
-        return send(response, Problem.of(answer));
+        Buffer body = JsonWriter.write(accepted.document());
+        int status = accepted.success().status();
+        if (unread.isEmpty() || body.length() <= LargeReply.SMALL_BYTES || response.ended()) {
+            send(response, status, type, body);
+        } else if (unread.get().tryHold(body.length())) {
+            head(response, status, type, body).end(body).onComplete(any -> unread.get().release());
+        } else {
+            return send(response, Problem.of(unread.get().refusal()));
+        }
+        return status;
     }
 
     /** Sends the results of a batch and returns the status; {@code position} may be empty. */
@@ -99,11 +118,16 @@ public final class Responder {
         if (response.ended()) {
             return;
         }
+        head(response, status, type, body).end(body);
+    }
+
+    private static HttpServerResponse head(
+            HttpServerResponse response, int status, CharSequence type, Buffer body) {
         response.setStatusCode(status);
         response.headers()
                 .set(HttpHeaders.CONTENT_TYPE, type)
                 .set(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
-        response.end(body);
+        return response;
     }
 
     /** Logs {@code exception}, sends a generic error response and returns its status. */

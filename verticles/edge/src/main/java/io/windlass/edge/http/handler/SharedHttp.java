@@ -19,6 +19,8 @@ import java.util.List;
  * @param connections counts open connections
  * @param bodies the memory for request bodies, without the reserve of the wallet
  * @param allBodies the same with the reserve
+ * @param replies the memory for large unread replies, without the reserve of the wallet
+ * @param allReplies the same with the reserve
  * @param more handlers that belong to no feature
  */
 public record SharedHttp(
@@ -28,6 +30,8 @@ public record SharedHttp(
         OpenConnections connections,
         MemoryPool bodies,
         MemoryPool allBodies,
+        MemoryPool replies,
+        MemoryPool allReplies,
         List<DescribedHandler> more) {
     /** The largest batch of transfers. */
     private static final long RESERVE_MIN = 4 << 20;
@@ -50,6 +54,7 @@ public record SharedHttp(
         Gauge.builder("windlass.http.body.bytes", bodies, MemoryPool::used)
                 .description("Memory that buffers incomplete request bodies and frames")
                 .register(registry);
+        MemoryPool unbounded = new MemoryPool("replies", Long.MAX_VALUE);
         long reserve = Math.min(bodies.limit() / 2, Math.max(RESERVE_MIN, bodies.limit() / 4));
         return new SharedHttp(
                 registry,
@@ -58,6 +63,8 @@ public record SharedHttp(
                 connections,
                 bodies.share(bodies.limit() - reserve),
                 bodies,
+                unbounded,
+                unbounded,
                 List.of());
     }
 
@@ -66,11 +73,32 @@ public record SharedHttp(
         List<DescribedHandler> all = new ArrayList<>(more);
         all.addAll(handlers);
         return new SharedHttp(
-                registry, meters, callers, connections, bodies, allBodies, List.copyOf(all));
+                registry,
+                meters,
+                callers,
+                connections,
+                bodies,
+                allBodies,
+                replies,
+                allReplies,
+                List.copyOf(all));
     }
 
     /** The memory for the bodies of a feature's requests. */
     public MemoryPool bodies(Feature<?> feature) {
         return feature.priority() == Priority.LEDGER ? allBodies : bodies;
+    }
+
+    /**
+     * Returns a copy that counts large replies in {@code others}, and the wallet's in {@code all}.
+     */
+    public SharedHttp withReplies(MemoryPool others, MemoryPool all) {
+        return new SharedHttp(
+                registry, meters, callers, connections, bodies, allBodies, others, all, more);
+    }
+
+    /** The memory for a feature's large replies. */
+    public MemoryPool replies(Feature<?> feature) {
+        return feature.priority() == Priority.LEDGER ? allReplies : replies;
     }
 }

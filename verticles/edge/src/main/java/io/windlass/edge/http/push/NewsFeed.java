@@ -2,6 +2,7 @@ package io.windlass.edge.http.push;
 
 import io.windlass.edge.http.connection.PushConnection;
 import io.windlass.edge.listener.InternalErrors;
+import io.windlass.edge.listener.LargeReply;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.partition.Watch;
 import java.util.List;
@@ -16,12 +17,14 @@ final class NewsFeed {
 
     private final PushConnection line;
     private final Rendering rendering;
+    private final LargeReply unread;
     private Watch watch;
     private boolean isWaiting;
     private boolean hasEnded;
 
     /** {@code rendering} is shared by all feeds of the event loop. */
-    NewsFeed(PushConnection line, Rendering rendering) {
+    NewsFeed(PushConnection line, Rendering rendering, LargeReply unread) {
+        this.unread = unread;
         this.line = line;
         this.rendering = rendering;
     }
@@ -33,6 +36,7 @@ final class NewsFeed {
                 this::onDrained,
                 () -> {
                     hasEnded = true;
+                    unread.release();
                     watch.end();
                 });
     }
@@ -46,7 +50,12 @@ final class NewsFeed {
             return;
         }
         try {
-            news.forEach(message -> line.send(rendering.of(message)));
+            List<byte[]> messages = news.stream().map(rendering::of).toList();
+            if (!unread.tryHold(messages.stream().mapToLong(text -> text.length).sum())) {
+                line.sendAway();
+                return;
+            }
+            messages.forEach(line::send);
             line.flush();
         } catch (RuntimeException | Error exception) {
             InternalErrors.HTTP.add(exception);
@@ -56,6 +65,7 @@ final class NewsFeed {
         if (line.isFull()) {
             isWaiting = true;
         } else {
+            unread.release();
             watch.next();
         }
     }
@@ -63,6 +73,7 @@ final class NewsFeed {
     private void onDrained() {
         if (isWaiting) {
             isWaiting = false;
+            unread.release();
             watch.next();
         }
     }

@@ -8,6 +8,7 @@ import io.windlass.edge.http.connection.PushConnection;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.http.handler.SharedHttp;
+import io.windlass.edge.listener.LargeReply;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
@@ -16,12 +17,14 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.Service;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Serves a watch endpoint over a WebSocket (RFC 6455) if the client requests one, else as
  * server-sent events (HTML Living Standard, section 9.2).
  *
  * @param reader reads requests to the endpoint
+ * @param unread counts the large updates of one client
  */
 public record WatchHandler<S>(
         Feature<S> feature,
@@ -29,7 +32,8 @@ public record WatchHandler<S>(
         Service service,
         StreamReader reader,
         Connections connections,
-        Rendering rendering)
+        Rendering rendering,
+        Supplier<LargeReply> unread)
         implements HttpHandler {
     private static final int QUEUE_BYTES = 64 * 1_024;
 
@@ -45,7 +49,14 @@ public record WatchHandler<S>(
             SharedHttp shared,
             Connections connections) {
         StreamReader reader = StreamReader.of(feature, endpoint, service, shared);
-        return new WatchHandler<>(feature, verb, service, reader, connections, new Rendering());
+        return new WatchHandler<>(
+                feature,
+                verb,
+                service,
+                reader,
+                connections,
+                new Rendering(),
+                () -> new LargeReply(shared.replies(feature), true));
     }
 
     @Override
@@ -102,6 +113,7 @@ public record WatchHandler<S>(
     }
 
     private void begin(PushConnection line, Verb.Watching<S> watching) {
-        new NewsFeed(line, rendering).begin(onNews -> service.watch(feature, watching, onNews));
+        new NewsFeed(line, rendering, unread.get())
+                .begin(onNews -> service.watch(feature, watching, onNews));
     }
 }

@@ -12,6 +12,7 @@ public final class QueueGlossary {
                     encoding: The way in which the value is written, if it is no text.
                     end_offset: The offset that the next new message will get.
                     expired: The number of receipts that came too late; their messages come again.
+                    group: The name of the consumer group.
                     headers: The headers, texts by name.
                     key: The key; messages with the same key are in the same partition, in order.
                     messages: The messages in the order of their offsets.

@@ -81,6 +81,11 @@ sealed interface RoomsCommand extends RecordCommand<Rooms> {
     @Message(value = 0x7E03, format = 1)
     record Cancel(Reservation.Id reservation) implements RoomsCommand {
         @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
         public Outcome<Rooms> decide(Rooms state, Moment moment) {
             Optional<Reservation> found = state.reservations.find(reservation);
             if (found.isEmpty()) {

@@ -1,12 +1,13 @@
-package io.windlass.edge.http.batch;
+package io.windlass.edge.http.handler;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import io.windlass.kernel.feature.Priority;
 import java.util.concurrent.Callable;
 
 /**
- * Moves work that would block an event loop (the JSON of large batches) to worker threads. All
+ * Moves work that would block an event loop (the JSON of large bodies) to worker threads. All
  * servers of a node share the pool, which has one thread fewer than there are processors, but at
  * least one.
  */
@@ -17,10 +18,30 @@ public final class HeavyWork {
     private static final int LIGHT_BYTES = 16 << 10;
 
     private final WorkerExecutor workers;
+    private final WorkerExecutor others;
 
     public HeavyWork(Vertx vertx) {
+        this(pool(vertx, POOL), pool(vertx, POOL + "-others"));
+    }
+
+    private HeavyWork(WorkerExecutor workers, WorkerExecutor others) {
+        this.workers = workers;
+        this.others = others;
+    }
+
+    private static WorkerExecutor pool(Vertx vertx, String name) {
         int threads = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
-        this.workers = vertx.createSharedWorkerExecutor(POOL, threads);
+        return vertx.createSharedWorkerExecutor(name, threads);
+    }
+
+    /** The workers for a feature. The wallet has its own, so that it waits for no other system. */
+    public HeavyWork of(Priority priority) {
+        return priority == Priority.LEDGER ? this : new HeavyWork(others, others);
+    }
+
+    /** Whether work on this many bytes stays on the loop. */
+    public static boolean isLight(int bytes) {
+        return bytes <= LIGHT_BYTES;
     }
 
     /**
@@ -28,7 +49,7 @@ public final class HeavyWork {
      * calling loop.
      */
     public <T> Future<T> run(int bytes, Callable<T> work) {
-        if (bytes > LIGHT_BYTES) {
+        if (!isLight(bytes)) {
             return workers.executeBlocking(work, false);
         }
         try {
