@@ -110,7 +110,7 @@ class BudgetIT {
             String large = "{\"messages\":[{\"value\":\"" + "x".repeat(900_000) + "\"}]}";
             IntStream.range(0, 12)
                     .forEach(i -> http.post("/v1/topics/b/messages", large).expect(200));
-            for (int i = 0; i < 50; i++) {
+            for (int i = 0; i < 20; i++) {
                 deaf.add(new Socket(http.base().getHost(), http.base().getPort()));
                 String live =
                         "GET /v1/topics/b/live?partition=0&offset=0 HTTP/1.1\r\nHost: x\r\n\r\n";

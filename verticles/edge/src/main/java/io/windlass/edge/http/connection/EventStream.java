@@ -10,6 +10,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.json.JsonWriter;
+import io.windlass.edge.listener.LargeReply;
 import io.windlass.kernel.answer.Document;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,9 @@ public final class EventStream implements PushConnection {
     private final HttpServerResponse response;
     private Buffer waiting = Buffer.buffer(0);
     private Runnable onClose = () -> {};
+    private Runnable onDrain = () -> {};
+    private long unwrittenBytes;
+    private boolean wasFull;
     private boolean isClosed;
 
     /** Sets the headers of the response, which begins with the first write. */
@@ -64,7 +68,8 @@ public final class EventStream implements PushConnection {
                     whenClosed.run();
                 };
         response.exceptionHandler(trouble -> {});
-        response.drainHandler(drained -> onDrain.run());
+        this.onDrain = onDrain;
+        response.drainHandler(any -> drained());
         response.closeHandler(gone -> closed());
         request.connection().shutdownHandler(stopping -> sendAway());
     }
@@ -97,13 +102,31 @@ public final class EventStream implements PushConnection {
     /** Writes events that {@link #render} has made. */
     public void write(Buffer events) {
         if (!isClosed && events.length() > 0) {
-            response.write(events);
+            int bytes = events.length();
+            unwrittenBytes += bytes;
+            response.write(events)
+                    .onSuccess(
+                            written -> {
+                                unwrittenBytes -= bytes;
+                                drained();
+                            });
+        }
+    }
+
+    private void drained() {
+        if (wasFull && !isFull()) {
+            wasFull = false;
+            onDrain.run();
         }
     }
 
     @Override
     public boolean isFull() {
-        return isClosed || response.writeQueueFull();
+        // The write queue of Vert.x counts writes, however large they are.
+        boolean isFull =
+                isClosed || unwrittenBytes > LargeReply.SMALL_BYTES || response.writeQueueFull();
+        wasFull |= isFull;
+        return isFull;
     }
 
     @Override

@@ -168,7 +168,7 @@ final class RowExchange {
     }
 
     private void whenWritable(Runnable action) {
-        if (response.writeQueueFull()) {
+        if (events.map(EventStream::isFull).orElseGet(response::writeQueueFull)) {
             onDrain = action;
         } else {
             action.run();
