@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The requests of a neighbour who floods every system but the wallet.
+ * The requests of a neighbour who floods every system but the wallet. No request deletes the rows
+ * of members or of nights, so those two floods write a bounded number of them again and again.
  *
  * @param redisPort the node's port for the Redis protocol
  */
@@ -60,7 +61,7 @@ record Floods(Client http, int redisPort) {
     }
 
     private boolean scores(int number) {
-        String name = " 1 " + "m".repeat(50) + number + "-";
+        String name = " " + number + " " + "m".repeat(50) + number % 2 + "-";
         return redis("ZADD greedy" + each(ITEMS, "", i -> name + i));
     }
 
@@ -139,7 +140,7 @@ record Floods(Client http, int redisPort) {
     }
 
     private boolean rates(int number) {
-        String hotel = "/v1/hotels/h" + number / 20;
+        String hotel = "/v1/hotels/h" + number / 20 % 10;
         String type = "t" + number % 20;
         LocalDate today = LocalDate.now(ZoneOffset.UTC);
         String room = "{\"name\":\"Room\",\"rooms\":10,\"guests\":2,\"rate\":\"90.00\"}";
