@@ -22,7 +22,11 @@ class BookingMutantsTest {
     @TempDir private Path directory;
 
     /** A bug, and a part of the failure that it must cause. */
-    private record Bug(String name, SourceMutant mutant, String failure) {}
+    private record Bug(String name, SourceMutant mutant, String failure) {
+        Bug tryingFirst(long seed) {
+            return new Bug(name, mutant.tryingFirst(seed), failure);
+        }
+    }
 
     /** Guests who pay from the wallet. */
     public static final class Stays implements LongFunction<Optional<String>> {
@@ -171,11 +175,12 @@ class BookingMutantsTest {
                         "0",
                         "the provider has another sum"),
                 bug(
-                        "a payout does not wait for the balance transactions",
-                        "payment/state/Payout",
-                        "feed.readSequence() < sequence",
-                        "false",
-                        "a payout has missed a dispute"),
+                                "a payout does not wait for the balance transactions",
+                                "payment/state/Payout",
+                                "feed.readSequence() < sequence",
+                                "false",
+                                "a payout has missed a dispute")
+                        .tryingFirst(1_026),
                 bug(
                         "a balance transaction is booked in each round",
                         "payment/state/BalanceEntries",

@@ -178,7 +178,10 @@ public final class PaymentRun {
         node.commit();
         int before = node.log().size();
         List<Effect<Payments>> effects = node.pass(nanos);
-        List<Event<?>> events = node.log().subList(before, node.log().size());
+        List<Event<?>> events =
+                node.log().subList(before, node.log().size()).stream()
+                        .filter(event -> !event.getClass().getSimpleName().equals("Archived"))
+                        .toList();
         if (events.size() == 1 && events.get(0) instanceof StripeEvent.TransferRequested released) {
             invariants.checkRelease(
                     released.cause().id(), disputesBefore.get(released.cause().id()));
