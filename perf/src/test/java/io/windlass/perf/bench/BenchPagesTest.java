@@ -19,7 +19,8 @@ class BenchPagesTest {
                     "two-stores",
                     "queue",
                     "metrics",
-                    "sample-bytes");
+                    "sample-bytes",
+                    "queue-ids");
 
     @Test
     void theCommandsOfThePagesHaveOptionsThatExist() throws IOException {
