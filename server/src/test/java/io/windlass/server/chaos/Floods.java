@@ -26,8 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The requests of a neighbour who floods every system but the wallet. No request deletes the rows
- * of members or of nights, so those two floods write a bounded number of them again and again.
+ * The requests of a neighbour who floods every system but the wallet.
  *
  * @param redisPort the node's port for the Redis protocol
  */
@@ -43,7 +42,7 @@ record Floods(Client http, int redisPort) {
                 new Flood("friends", this::locations, count -> {}),
                 new Flood("metrics", this::series, count -> deleteSeries()),
                 new Flood("payments", this::payment, count -> {}),
-                new Flood("hotel", this::rates, count -> {}),
+                new Flood("hotel", this::rates, this::resetRates),
                 new Flood("queue", this::messages, count -> http.delete("/v1/topics/greedy")));
     }
 
@@ -61,7 +60,7 @@ record Floods(Client http, int redisPort) {
     }
 
     private boolean scores(int number) {
-        String name = " " + number + " " + "m".repeat(50) + number % 2 + "-";
+        String name = " " + number + " " + "m".repeat(50) + number + "-";
         return redis("ZADD greedy" + each(ITEMS, "", i -> name + i));
     }
 
@@ -140,7 +139,7 @@ record Floods(Client http, int redisPort) {
     }
 
     private boolean rates(int number) {
-        String hotel = "/v1/hotels/h" + number / 20 % 10;
+        String hotel = "/v1/hotels/h" + number / 20;
         String type = "t" + number % 20;
         LocalDate today = LocalDate.now(ZoneOffset.UTC);
         String room = "{\"name\":\"Room\",\"rooms\":10,\"guests\":2,\"rate\":\"90.00\"}";
@@ -150,6 +149,21 @@ record Floods(Client http, int redisPort) {
         return isTaken(http.put(hotel, "{\"name\":\"Harbour\",\"currency\":\"USD\"}"))
                 && isTaken(http.put(hotel + "/room-types/" + type, room))
                 && isTaken(http.post(hotel + "/inventory", changes));
+    }
+
+    private void resetRates(int count) {
+        LocalDate today = LocalDate.now(ZoneOffset.UTC);
+        String nights = "/inventory?from=" + today + "&to=" + today.plusYears(10);
+        IntStream.range(0, count)
+                .parallel()
+                .forEach(
+                        i ->
+                                http.delete(
+                                        "/v1/hotels/h"
+                                                + i / 20
+                                                + "/room-types/t"
+                                                + i % 20
+                                                + nights));
     }
 
     private boolean messages(int number) {

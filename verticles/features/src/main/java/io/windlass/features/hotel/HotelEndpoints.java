@@ -86,6 +86,12 @@ final class HotelEndpoints {
                                     OPERATE,
                                     "Changes rates, rooms and restrictions of nights, all or none")
                             .submits(OwnerCommand.ChangeInventory.class, OwnerEvent.Changed.class),
+                    RecordEndpoint.delete(
+                                    611,
+                                    HOTEL + "/room-types/{room_type}/inventory",
+                                    OPERATE,
+                                    "Removes the rates, rooms and restrictions of nights")
+                            .submits(OwnerCommand.ResetInventory.class, OwnerEvent.Changed.class),
                     put(605, HOTEL + "/pricing", OPERATE, "Replaces the prices by occupancy")
                             .submits(OwnerCommand.SetRoomPrices.class, OwnerEvent.Prices.class),
                     post(

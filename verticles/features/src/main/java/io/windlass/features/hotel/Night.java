@@ -33,7 +33,10 @@ record Night(Id id, int taken, Terms terms) {
             int minStay,
             boolean stopSell,
             boolean closedToArrival,
-            boolean closedToDeparture) {}
+            boolean closedToDeparture) {
+        static final Terms USUAL =
+                new Terms(Optional.empty(), Optional.empty(), 1, false, false, false);
+    }
 
     Night plus(int rooms) {
         return new Night(id, taken + rooms, terms);

@@ -65,6 +65,22 @@ final class Nights {
         put(between(roomType, from, to).stream().map(change).toList());
     }
 
+    /**
+     * Gives nights that are not past the usual terms, and removes the blocks that then say nothing.
+     * Called by events only.
+     */
+    void reset(int roomType, LocalDate from, LocalDate to) {
+        pack(List.of());
+        change(roomType, from, to, night -> night.with(Night.Terms.USUAL));
+        for (LocalDate date = from; date.isBefore(to); ) {
+            NightBlock block = block(new Night.Id(roomType, date));
+            if (block.equals(NightBlock.usual(block.id()))) {
+                blocks.remove(block.id());
+            }
+            date = block.id().end();
+        }
+    }
+
     /** Starts the use of blocks, and moves some single nights there. Called by events only. */
     void pack(List<Night.Id> ids) {
         packing.put(new Packing(0));

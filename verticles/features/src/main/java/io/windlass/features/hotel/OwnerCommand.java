@@ -10,6 +10,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,9 @@ sealed interface OwnerCommand extends HotelCommand {
     String OUT_OF_RANGE = "amount-out-of-range";
 
     long RATE_MAX = 1_000_000_000_000L;
+
+    /** The most nights in a request, which bounds its time on the partition's loop. */
+    int NIGHTS_MAX = 4_000;
 
     /**
      * Adds or changes a hotel.
@@ -120,9 +124,6 @@ sealed interface OwnerCommand extends HotelCommand {
     record ChangeInventory(
             Hotel.Id id, @Property(value = "The changes.", min = 1, max = 100) List<Change> changes)
             implements OwnerCommand {
-        /** The most nights in a request, which bounds its time on the partition's loop. */
-        private static final int NIGHTS_MAX = 4_000;
-
         @Override
         public boolean isOpening() {
             return true;
@@ -157,6 +158,35 @@ sealed interface OwnerCommand extends HotelCommand {
                     : new Outcome.Logged<>(
                             List.of(new NightsPacked(new PackNights(List.of())), changed),
                             List.of(changed));
+        }
+    }
+
+    /** Gives nights the terms of their room type again. Past nights stay as they were. */
+    @Message(value = 0x0611, format = 3)
+    record ResetInventory(
+            RoomType.Id id,
+            @Property(value = "The first night.", example = "2027-03-01") LocalDate from,
+            @Property(value = "The day after the last night.", example = "2027-03-08") LocalDate to)
+            implements OwnerCommand {
+        @Override
+        public Outcome<Hotels> decide(Hotels state, Moment moment) {
+            if (!state.hotels.contains(id.hotel())) {
+                return Outcome.refused(HotelRejection.HOTEL_NOT_FOUND);
+            }
+            if (!state.roomTypes.contains(id)) {
+                return Outcome.refused(HotelRejection.ROOM_TYPE_NOT_FOUND);
+            }
+            Optional<Malformed> wrong = Stay.wrong("to", from, to, NIGHTS_MAX);
+            if (wrong.isPresent()) {
+                return Outcome.answered(wrong.get());
+            }
+            long nights =
+                    from.datesUntil(to)
+                            .filter(day -> !Stay.isPast(day, moment.timeNanos()))
+                            .count();
+            return nights == 0
+                    ? Outcome.answered(Answer.done(new OwnerEvent.Changed(id.hotel(), 0)))
+                    : Outcome.logged(new OwnerEvent.InventoryReset(this, (int) nights));
         }
     }
 

@@ -119,6 +119,25 @@ sealed interface OwnerEvent extends HotelEvent {
         }
     }
 
+    /**
+     * Some nights have the terms of their room type again.
+     *
+     * @param nights the number of nights before the end of the range that were not past
+     */
+    @Message(value = 0x0690, format = 3)
+    record InventoryReset(OwnerCommand.ResetInventory cause, int nights) implements OwnerEvent {
+        @Override
+        public void evolve(Hotels state, Moment moment) {
+            int type = state.roomTypes.find(cause.id()).orElseThrow().number();
+            state.nights.reset(type, cause.to().minusDays(nights), cause.to());
+        }
+
+        @Override
+        public Answer answer(Hotels state, Moment moment) {
+            return Answer.done(new Changed(cause.id().hotel(), nights));
+        }
+    }
+
     /** The answer to a change of nights. */
     record Changed(
             Hotel.Id id,

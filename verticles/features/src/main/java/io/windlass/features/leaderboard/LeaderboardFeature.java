@@ -29,6 +29,7 @@ import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -36,7 +37,11 @@ import java.util.stream.Stream;
 
 /** Declares the tables, messages and endpoints of leaderboards. */
 public final class LeaderboardFeature implements Feature<Leaderboards> {
+    /** A purge moves rows, which reorders the ties of one command, so a few tombstones stay. */
+    private static final int TOMBSTONES_KEPT = 1_000;
+
     private final SortedSets sets;
+    private final int tombstonesKept;
 
     /** Creates the feature without an external ranking engine. */
     public LeaderboardFeature() {
@@ -45,7 +50,12 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
 
     /** Creates the feature with {@code sets} as the engine for externally ranked leaderboards. */
     public LeaderboardFeature(SortedSets sets) {
+        this(sets, TOMBSTONES_KEPT);
+    }
+
+    LeaderboardFeature(SortedSets sets, int tombstonesKept) {
         this.sets = sets;
+        this.tombstonesKept = tombstonesKept;
     }
 
     @Override
@@ -99,7 +109,9 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
 
     @Override
     public List<Command<Leaderboards>> due(Leaderboards committed, long nowNanos) {
-        return committed.ends().due(nowNanos);
+        List<Command<Leaderboards>> due = new ArrayList<>(committed.ends().due(nowNanos));
+        due.addAll(committed.tombstones().due(tombstonesKept));
+        return due;
     }
 
     @Override

@@ -72,6 +72,30 @@ class HotelTest {
     }
 
     @Test
+    void aResetFreesNightsAndKeepsTheirTakenRooms() {
+        house.draft(FIRST, THIRD);
+        String before = availability();
+        change(Map.of("rate", "150.00", "min_stay", 2L, "from", FIRST, "to", "2028-03-01"));
+        assertEquals(12, house.committed().nights.blocks.count());
+
+        String answer =
+                house.hotel(
+                        "DELETE /v1/hotels/{hotel_id}/room-types/{room_type}/inventory",
+                        "hotel_id",
+                        "h1",
+                        "room_type",
+                        "double",
+                        "from",
+                        FIRST,
+                        "to",
+                        "2028-03-01");
+
+        assertEquals("DONE {\"hotel_id\":\"h1\",\"nights\":366}", answer);
+        assertEquals(before, availability());
+        assertEquals(1, house.committed().nights.blocks.count());
+    }
+
+    @Test
     void nightsHaveTermsOfTheirOwn() {
         change(Map.of("rate", "150.00", "rooms", 1L, "min_stay", 2L));
         assertTrue(availability().contains("\"rooms_left\":1,\"total\":\"400.00\""));
@@ -146,8 +170,9 @@ class HotelTest {
     }
 
     private void change(Map<String, Object> terms) {
-        Map<String, Object> change = new TreeMap<>(terms);
-        change.putAll(Map.of("room_type", "double", "from", FIRST, "to", THIRD));
+        Map<String, Object> change =
+                new TreeMap<>(Map.of("room_type", "double", "from", FIRST, "to", THIRD));
+        change.putAll(terms);
         house.hotel(
                 "POST /v1/hotels/{hotel_id}/inventory",
                 "hotel_id",

@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.kernel.spi.ranks.SortedSets;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class LeaderboardContractTest {
-    private final LeaderboardFeature feature = new LeaderboardFeature();
+    private final LeaderboardFeature feature = new LeaderboardFeature(SortedSets.NONE, 0);
 
     @Seeds(30)
     void leaderboardsKeepTheContractOfFeatures(long seed) {

@@ -11,6 +11,7 @@ import io.windlass.features.leaderboard.core.Operator;
 import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.Points;
 import io.windlass.features.leaderboard.core.RankedBy;
+import io.windlass.features.leaderboard.core.RemoveMembers;
 import io.windlass.features.leaderboard.core.ReportScore;
 import io.windlass.features.leaderboard.core.ScoreReport;
 import io.windlass.features.leaderboard.core.Tie;
@@ -18,6 +19,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.spi.ranks.SortedSets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,7 +37,8 @@ class LeaderboardProperties {
     /** More than two trees of so few users take. */
     private static final int MEMORY_MAX = 5_000;
 
-    private final LiveRun<Leaderboards> live = new LiveRun<>(new LeaderboardFeature());
+    private final LiveRun<Leaderboards> live =
+            new LiveRun<>(new LeaderboardFeature(SortedSets.NONE, 0));
 
     /** By user. */
     private final Map<String, Held> held = new HashMap<>();
@@ -64,6 +67,14 @@ class LeaderboardProperties {
             Held before = held.get(user);
             if (before == null || !before.points.equals(points)) {
                 held.put(user, new Held(user, points, step));
+            }
+            if (random.nextInt(4) == 0) {
+                String gone = "u" + random.nextInt(USERS);
+                live.submit(new RemoveMembers(0, "chess", List.of(Player.of(0, "chess", gone))));
+                held.remove(gone);
+            }
+            if (random.nextInt(10) == 0) {
+                live.pass(1);
             }
             if (random.nextInt(20) == 0) {
                 live.commitAll();

@@ -12,6 +12,7 @@ public sealed interface LeaderboardCommand extends RecordCommand<Leaderboards>
                 MemberChange,
                 GuardedChange,
                 CloseSeason,
+                PurgeMembers,
                 RevokeScores {
     /** A refusal. */
     static Outcome<Leaderboards> refused(LeaderboardRejection rejection) {

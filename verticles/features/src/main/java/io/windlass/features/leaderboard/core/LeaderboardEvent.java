@@ -4,4 +4,9 @@ import io.windlass.kernel.rule.Event;
 
 /** The events of leaderboards. Numbers 0x0281 to 0x02FF, never reused. */
 public sealed interface LeaderboardEvent extends Event<Leaderboards>
-        permits LeaderboardOpened, ScoreEvent, MembersRemoved, SeasonClosed, ScoresRevoked {}
+        permits LeaderboardOpened,
+                ScoreEvent,
+                MembersRemoved,
+                MembersPurged,
+                SeasonClosed,
+                ScoresRevoked {}

@@ -92,6 +92,19 @@ public final class LeaderboardView implements RowFollower {
     }
 
     @Override
+    public void ends(int row, long[] words, int at) {
+        leaves(row, words, at);
+        ranking(Score.season(words[at + Score.OWNERS])).renumber(row, RecentGains.NOBODY);
+    }
+
+    @Override
+    public void moves(int from, int to, long[] words, int at) {
+        leaves(from, words, at);
+        ranking(Score.season(words[at + Score.OWNERS])).renumber(from, to);
+        enters(to, words, at);
+    }
+
+    @Override
     public void touch(long[] words, int at) {
         if (Score.isRankedHere(words[at + Score.REACHED_AT])) {
             int season = Score.season(words[at + Score.OWNERS]);
@@ -193,7 +206,8 @@ public final class LeaderboardView implements RowFollower {
         int place = ranking.place(score, row);
         for (long i = rises.count() - 1; i >= rises.oldest(before.rises()); i--) {
             int other = rises.member(i);
-            boolean wasBehind = other != row && rises.before(i) < score;
+            boolean wasBehind =
+                    other != row && other != RecentGains.NOBODY && rises.before(i) < score;
             if (wasBehind && isAhead(ranking, other, place)) {
                 return Optional.of(user(other));
             }

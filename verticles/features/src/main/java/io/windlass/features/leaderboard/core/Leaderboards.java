@@ -49,6 +49,7 @@ public final class Leaderboards {
     private final LeaderboardView view;
     private final SeasonEnds ends = new SeasonEnds();
     private final ClosedSeasons closed = new ClosedSeasons();
+    private final Tombstones tombstones;
     private final SortedSets sets;
 
     private record Name(int tenant, String leaderboard, Id128 hash) {}
@@ -69,6 +70,7 @@ public final class Leaderboards {
         this.events = source.rows(EVENTS);
         this.bytes = source.bytes();
         this.view = new LeaderboardView(this, scores);
+        this.tombstones = new Tombstones(scores);
         leaderboards.follow(ends);
         closedSeasons.follow(closed);
     }
@@ -117,6 +119,11 @@ public final class Leaderboards {
     /** The closed seasons, which reflect committed rows only. */
     public ClosedSeasons closed() {
         return closed;
+    }
+
+    /** The removed members, which reflect committed rows only. */
+    public Tombstones tombstones() {
+        return tombstones;
     }
 
     public Optional<Leaderboard> find(Id128 name) {
@@ -220,9 +227,22 @@ public final class Leaderboards {
         return scores.find(Key.of(member)).filter(Score::isRanked);
     }
 
-    /** The row of a member that has, or once had, a score. */
-    Score row(Id128 member) {
-        return scores.find(Key.of(member)).orElseThrow(() -> new Invariant("a member has no row"));
+    /** The row of a member that has a score, or was removed and not yet purged. */
+    Optional<Score> row(Id128 member) {
+        return scores.find(Key.of(member));
+    }
+
+    Optional<Score> tombstone(Id128 member) {
+        return row(member).filter(row -> !row.isRanked());
+    }
+
+    /** Frees the row of a member that has no score. */
+    void purge(Id128 member) {
+        Optional<Score> row = tombstone(member);
+        if (row.isPresent()) {
+            scores.remove(Key.of(member));
+            bytes.remove(row.get().userReference());
+        }
     }
 
     long needEvent(Id128 player, Id128 id) {
@@ -338,7 +358,7 @@ public final class Leaderboards {
     /** Restores the score that a player had before the revoked events. */
     void revoke(ScoresRevoked event, long sequence) {
         leaderboards.put(leaderboard(event.leaderboard()).revoked(sequence));
-        scores.put(row(event.cause().member()).having(event.cause().then()));
+        scores.put(row(event.cause().member()).orElseThrow().having(event.cause().then()));
         long season = event.cause().season();
         if (closedSeasons.contains(Key.of(season))) {
             closedSeasons.put(new ClosedSeason(season, event.leaderboard(), sequence));

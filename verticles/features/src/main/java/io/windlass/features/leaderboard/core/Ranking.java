@@ -84,6 +84,12 @@ final class Ranking {
                 });
     }
 
+    /** Gives a member that is not in the ranking another row number, which is no gain. */
+    void renumber(int from, int to) {
+        left = left == from ? to : left;
+        rises.ifPresent(some -> some.renumber(from, to));
+    }
+
     /** See {@link RankTree#touch}. */
     long touch(long score) {
         return all.touch(score);

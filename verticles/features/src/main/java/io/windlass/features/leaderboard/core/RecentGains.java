@@ -5,6 +5,9 @@ package io.windlass.features.leaderboard.core;
  * watched user.
  */
 final class RecentGains {
+    /** The member of a gain whose row was purged. */
+    static final int NOBODY = -1;
+
     /** The capacity. A watcher that falls further behind may miss the overtaker. */
     private static final int KEPT = 256;
 
@@ -22,6 +25,12 @@ final class RecentGains {
         members[slot(count)] = member;
         before[slot(count)] = score;
         count++;
+    }
+
+    void renumber(int from, int to) {
+        for (int i = 0; i < KEPT; i++) {
+            members[i] = members[i] == from ? to : members[i];
+        }
     }
 
     /** The member of gain {@code number}, counted from 0, which must still be in the buffer. */

@@ -57,7 +57,7 @@ public record ReportScore(Player player, ScoreReport report, boolean isSpread)
                         new Scored(
                                 found.get().number(),
                                 found.get().member(player),
-                                before.isPresent() ? Optional.empty() : Optional.of(player.user()),
+                                Optional.of(player.user()),
                                 report,
                                 before.map(Score::held).orElse(Held.NOTHING),
                                 after.get(),

@@ -16,13 +16,13 @@ import java.util.Optional;
  * A score was reported. The user's points may be unchanged.
  *
  * <pre>
- *   flags u8 (1 = new member, 2 = has an event id, 4 = id text) | leaderboard u32 | member 16
+ *   flags u8 (1 = user text, 2 = has an event id, 4 = id text) | leaderboard u32 | member 16
  *   | points after: u64 u64 | score before | report | [event id 16 [id text]] | [user text]
  * </pre>
  *
  * @param leaderboard the number of the leaderboard
  * @param member see {@link Score}
- * @param user the user id, present only for a new member
+ * @param user the user id; formats 1 and 2 have it only for a new member
  * @param report the reported score or delta
  * @param before the previous score
  * @param after the new points
@@ -39,7 +39,7 @@ public record Scored(
         Optional<CommandId> event)
         implements ScoreEvent {
     static final int NUMBER = 0x0282;
-    private static final int NEW = 1;
+    private static final int HAS_USER = 1;
     private static final int HAS_EVENT = 2;
     private static final int ID_TEXT = 4;
 
@@ -52,7 +52,7 @@ public record Scored(
     public void write(Sink sink) {
         boolean hasText = event.isPresent() && !event.get().isUuid();
         sink.u8(
-                (user.isPresent() ? NEW : 0)
+                (user.isPresent() ? HAS_USER : 0)
                         | (event.isPresent() ? HAS_EVENT : 0)
                         | (hasText ? ID_TEXT : 0));
         sink.u32((int) leaderboard).u128(member).u64(after.first()).u64(after.second());
@@ -85,7 +85,14 @@ public record Scored(
     public List<Notice> notices(Leaderboards committed, Moment moment) {
         Leaderboard row = committed.leaderboard(leaderboard);
         Player player = Player.of(row.tenant(), committed.idOf(row), userOf(committed));
-        Season season = committed.season(committed.row(member).season());
+        Season season = committed.season(row.season());
+        while (!Leaderboard.member(player.member(), season.number()).equals(member)) {
+            if (season.before() == 0) {
+                // An event without its user, whose member has been purged since.
+                return List.of();
+            }
+            season = committed.season(season.before());
+        }
         return List.of(LeaderboardDocuments.notice(player, season, Optional.of(after)));
     }
 
@@ -117,11 +124,12 @@ public record Scored(
                         ? Optional.empty()
                         : Optional.of(
                                 CommandId.read(source.u128(), (flags & ID_TEXT) != 0, source));
-        Optional<String> user = (flags & NEW) == 0 ? Optional.empty() : Optional.of(source.text());
+        Optional<String> user =
+                (flags & HAS_USER) == 0 ? Optional.empty() : Optional.of(source.text());
         return new Scored(leaderboard, member, user, report, before, after, event);
     }
 
     private String userOf(Leaderboards state) {
-        return user.orElseGet(() -> state.userOf(state.row(member)));
+        return user.or(() -> state.row(member).map(state::userOf)).orElse("");
     }
 }

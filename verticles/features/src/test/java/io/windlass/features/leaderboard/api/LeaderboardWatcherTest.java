@@ -22,6 +22,7 @@ import io.windlass.kernel.query.Watcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +80,20 @@ class LeaderboardWatcherTest {
         assertEquals(List.of("rank 14"), news());
         live.submit(new RemoveMembers(0, "chess", List.of(ME)));
         assertEquals(List.of("rank null"), news());
+    }
+
+    @Test
+    void anOvertakerIsNamedAfterAPurgeHasMovedItsRow() {
+        List<Player> many =
+                IntStream.range(0, 2_000).mapToObj(i -> Player.of(0, "chess", "m" + i)).toList();
+        many.forEach(one -> score(one.user(), 1));
+        score("late", 60);
+        score("m1999", 70);
+        live.submit(new RemoveMembers(0, "chess", many));
+        live.commitAll();
+        live.pass(1);
+
+        assertEquals(List.of("rank 14", "overtaken late 14"), news());
     }
 
     private void score(String user, long score) {

@@ -66,6 +66,25 @@ class RangeRemovalTest {
         assertEquals("DONE {\"count\":0}", send("DEL b"));
     }
 
+    @Test
+    void removedMembersGiveTheirMemoryBackAndTheOthersKeepTheirRanks() {
+        long[] bytes = new long[4];
+        for (int round = 0; round < bytes.length; round++) {
+            for (int i = 0; i < 5_000; i++) {
+                send("ZADD flood " + i + " u" + round + "-" + i);
+            }
+            send("ZADD b " + round + " stays" + round);
+            send("DEL flood");
+            live.pass(1);
+            live.commitAll();
+            bytes[round] = live.tables().memoryBytes();
+        }
+
+        assertEquals(bytes[1], bytes[3]);
+        assertEquals(List.of(), feature.state(live.tables().committed()).tombstones().due(0));
+        assertEquals("DONE {\"count\":4}", send("ZCARD b"));
+    }
+
     private static byte[] bytes(GuardedChange change) {
         Sink sink = new Sink(64);
         change.write(sink);
