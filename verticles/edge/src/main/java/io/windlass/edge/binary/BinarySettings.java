@@ -42,13 +42,9 @@ public record BinarySettings(
                         .setHost(address.host())
                         .setPort(address.sharedPort(PROTOCOL))
                         .setTcpNoDelay(true);
-        tls.ifPresent(
-                files ->
-                        options.setSsl(true)
-                                .setKeyCertOptions(files.pair())
-                                .setEnabledSecureTransportProtocols(TlsFiles.PROTOCOLS)
-                                .setSslHandshakeTimeout(times.hello().toMillis())
-                                .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS));
+        tls.ifPresent(files -> files.secure(options));
+        options.setSslHandshakeTimeout(times.hello().toMillis())
+                .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         return options;
     }
 }

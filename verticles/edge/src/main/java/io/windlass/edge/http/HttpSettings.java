@@ -65,14 +65,10 @@ public record HttpSettings(
                         .setPerFrameWebSocketCompressionSupported(false)
                         .setPerMessageWebSocketCompressionSupported(false)
                         .setWebSocketClosingTimeout(CLOSING_SECONDS);
-        tls.ifPresent(
-                files ->
-                        options.setSsl(true)
-                                .setUseAlpn(false)
-                                .setKeyCertOptions(files.pair())
-                                .setEnabledSecureTransportProtocols(TlsFiles.PROTOCOLS)
-                                .setSslHandshakeTimeout(times.header().toMillis())
-                                .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS));
+        tls.ifPresent(files -> files.secure(options));
+        options.setUseAlpn(false)
+                .setSslHandshakeTimeout(times.header().toMillis())
+                .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         return options;
     }
 }

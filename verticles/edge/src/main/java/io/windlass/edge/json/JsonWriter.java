@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -49,6 +50,19 @@ public final class JsonWriter implements DocumentWriter {
         return bytes;
     }
 
+    /** The bytes of a document, unless they exceed {@code bytesMax}; the work ends there. */
+    public static Optional<Buffer> writeUpTo(Document document, int bytesMax) {
+        Buffer bytes = Buffer.buffer(USUAL_BYTES);
+        try (JsonGenerator json = generator(new BufferStream(bytes, bytesMax))) {
+            new JsonWriter(json).value(document);
+        } catch (TooLongException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Optional.of(bytes);
+    }
+
     /**
      * Appends {@code documents} to {@code bytes}, which is cheaper than writing them one by one.
      *
@@ -74,7 +88,7 @@ public final class JsonWriter implements DocumentWriter {
 
     /** A generator of compact JSON that appends to a buffer when it is flushed or closed. */
     public static JsonGenerator generator(Buffer bytes) throws IOException {
-        return generator(new BufferStream(bytes));
+        return generator(new BufferStream(bytes, Integer.MAX_VALUE));
     }
 
     /** A generator that writes to {@code bytes}. */
@@ -175,11 +189,22 @@ public final class JsonWriter implements DocumentWriter {
         void run() throws IOException;
     }
 
+    /** Ends the writing of a document from within its members. */
+    private static final class TooLongException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        TooLongException() {
+            super(null, null, false, false);
+        }
+    }
+
     /** Adapts a buffer to a stream; the generator already batches small writes. */
     private static final class BufferStream extends OutputStream {
         private final Buffer buffer;
+        private final int bytesMax;
 
-        BufferStream(Buffer buffer) {
+        BufferStream(Buffer buffer, int bytesMax) {
+            this.bytesMax = bytesMax;
             this.buffer = buffer;
         }
 
@@ -190,6 +215,9 @@ public final class JsonWriter implements DocumentWriter {
 
         @Override
         public void write(byte[] bytes, int offset, int length) {
+            if (length > bytesMax - buffer.length()) {
+                throw new TooLongException();
+            }
             buffer.appendBytes(bytes, offset, length);
         }
     }

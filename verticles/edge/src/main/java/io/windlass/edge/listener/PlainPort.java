@@ -20,11 +20,7 @@ public final class PlainPort {
                         .setPort(address.sharedPort(protocol))
                         .setTcpKeepAlive(true)
                         .setTcpNoDelay(true);
-        tls.ifPresent(
-                files ->
-                        options.setSsl(true)
-                                .setKeyCertOptions(files.pair())
-                                .setEnabledSecureTransportProtocols(TlsFiles.PROTOCOLS));
+        tls.ifPresent(files -> files.secure(options));
         return options;
     }
 }

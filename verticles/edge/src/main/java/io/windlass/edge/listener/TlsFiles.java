@@ -3,6 +3,8 @@ package io.windlass.edge.listener;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.JdkSSLEngineOptions;
+import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import java.io.IOException;
@@ -56,5 +58,13 @@ public record TlsFiles(String certificate, String key) {
         options.setKeyCertOptions(pair);
         options.setEnabledSecureTransportProtocols(PROTOCOLS);
         return options;
+    }
+
+    /** Turns TLS on for a port. Handshakes run on workers: each takes milliseconds. */
+    public void secure(NetServerOptions options) {
+        options.setSsl(true)
+                .setKeyCertOptions(pair())
+                .setEnabledSecureTransportProtocols(PROTOCOLS)
+                .setSslEngineOptions(new JdkSSLEngineOptions().setUseWorkerThread(true));
     }
 }

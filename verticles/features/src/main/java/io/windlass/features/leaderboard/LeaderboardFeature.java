@@ -29,7 +29,6 @@ import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -109,9 +108,10 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
 
     @Override
     public List<Command<Leaderboards>> due(Leaderboards committed, long nowNanos) {
-        List<Command<Leaderboards>> due = new ArrayList<>(committed.ends().due(nowNanos));
-        due.addAll(committed.tombstones().due(tombstonesKept));
-        return due;
+        return Stream.concat(
+                        committed.ends().due(nowNanos).stream(),
+                        committed.tombstones().due(tombstonesKept).stream())
+                .toList();
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.windlass.edge.http.handler.HeavyWork;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
-import io.windlass.edge.listener.LargeReply;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
@@ -34,7 +33,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
     private final EndpointCall<?> call;
     private final HttpServerRequest request;
     private final List<String> path;
-    private final long startNanos;
+    private final ReplySender sender;
     private Optional<Caller> caller = Optional.empty();
 
     Exchange(
@@ -46,7 +45,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
         this.call = handler.call();
         this.request = request;
         this.path = path;
-        this.startNanos = startNanos;
+        this.sender = new ReplySender(handler, request.response(), startNanos);
     }
 
     void begin() {
@@ -60,7 +59,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
     @Override
     public void body(byte[] bytes) {
         if (bytes.length > 0 && !MediaTypes.isJson(request)) {
-            answer(MediaTypes.unsupported(request, "application/json"));
+            sender.send(MediaTypes.unsupported(request, "application/json"));
         } else {
             serve(bytes);
         }
@@ -68,28 +67,20 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
 
     @Override
     public void refused(Problem why) {
-        answer(why);
+        sender.send(why);
     }
 
     @Override
     public void accept(Reply reply) {
         // A long poll can outlast the credentials that began it.
         if (call.endpoint().access() == Endpoint.Scope.READ && !caller.orElseThrow().isValid()) {
-            answer(Gate.ENDED);
+            sender.send(Gate.ENDED);
             return;
         }
         try {
-            handler.meter()
-                    .answered(
-                            Responder.send(
-                                    request.response(),
-                                    reply,
-                                    handler.mediaType(),
-                                    Optional.of(
-                                            new LargeReply(handler.replies(), !handler.hasBody()))),
-                            startNanos);
+            sender.send(reply);
         } catch (RuntimeException | Error bug) {
-            fail(bug);
+            sender.fail(bug);
         }
     }
 
@@ -98,7 +89,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
             String query = request.query();
             Caller known = caller.orElseThrow();
             if (request.bytesRead() > 0 && !known.isValid()) {
-                answer(Gate.ENDED);
+                sender.send(Gate.ENDED);
                 return;
             }
             String parameters = query == null ? "" : query;
@@ -119,17 +110,17 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
                                                     bytes,
                                                     header))
                     .onSuccess(this::serve)
-                    .onFailure(this::fail);
+                    .onFailure(sender::fail);
         } catch (RuntimeException | Error bug) {
-            fail(bug);
+            sender.fail(bug);
         }
     }
 
     private void serve(Read<Request> read) {
         try {
-            call.serve(caller.orElseThrow(), read, this).ifPresent(this::answer);
+            call.serve(caller.orElseThrow(), read, this).ifPresent(sender::send);
         } catch (RuntimeException | Error bug) {
-            fail(bug);
+            sender.fail(bug);
         }
     }
 
@@ -144,13 +135,5 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
         return call.reader().hasId()
                 ? Optional.ofNullable(request.headers().get(IDEMPOTENCY_KEY))
                 : Optional.empty();
-    }
-
-    private void answer(Problem problem) {
-        handler.meter().answered(Responder.send(request.response(), problem), startNanos);
-    }
-
-    private void fail(Throwable bug) {
-        handler.meter().answered(Responder.fail(request.response(), bug), startNanos);
     }
 }

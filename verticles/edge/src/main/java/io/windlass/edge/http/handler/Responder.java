@@ -1,6 +1,6 @@
 package io.windlass.edge.http.handler;
 
-import io.vertx.core.MultiMap;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -8,7 +8,6 @@ import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.access.Credentials;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.listener.InternalErrors;
-import io.windlass.edge.listener.LargeReply;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.partition.Freshness;
@@ -50,38 +49,32 @@ public final class Responder {
      * Sends a reply, with the media type {@code type} if it is a success, and returns the status.
      */
     public static int send(HttpServerResponse response, Reply reply, CharSequence type) {
-        return send(response, reply, type, Optional.empty());
-    }
-
-    /**
-     * The same, and counts a large body in {@code unread} until it is written. If that memory is
-     * taken, the client learns only that it has to ask again.
-     */
-    public static int send(
-            HttpServerResponse response,
-            Reply reply,
-            CharSequence type,
-            Optional<LargeReply> unread) {
-        MultiMap headers = response.headers();
-        if (!reply.positions().isEmpty()) {
-            headers.add(POSITION, reply.position());
-        }
-        if (reply.replayed()) {
-            headers.add(REPLAYED, TRUE);
-        }
         if (!(reply.answer() instanceof Answer.Accepted accepted)) {
+            describe(response, reply);
             return send(response, Problem.of(reply.answer()));
         }
-        Buffer body = JsonWriter.write(accepted.document());
-        int status = accepted.success().status();
-        if (unread.isEmpty() || body.length() <= LargeReply.SMALL_BYTES || response.ended()) {
-            send(response, status, type, body);
-        } else if (unread.get().tryHold(body.length())) {
-            head(response, status, type, body).end(body).onComplete(any -> unread.get().release());
-        } else {
-            return send(response, Problem.of(unread.get().refusal()));
+        var unused = send(response, reply, type, JsonWriter.write(accepted.document()));
+        return accepted.success().status();
+    }
+
+    /** Sends a success with its rendered {@code body}; completes when it is written. */
+    public static Future<Void> send(
+            HttpServerResponse response, Reply reply, CharSequence type, Buffer body) {
+        if (response.ended()) {
+            return Future.succeededFuture();
         }
-        return status;
+        describe(response, reply);
+        int status = ((Answer.Accepted) reply.answer()).success().status();
+        return head(response, status, type, body).end(body);
+    }
+
+    private static void describe(HttpServerResponse response, Reply reply) {
+        if (!reply.positions().isEmpty()) {
+            response.headers().add(POSITION, reply.position());
+        }
+        if (reply.replayed()) {
+            response.headers().add(REPLAYED, TRUE);
+        }
     }
 
     /** Sends the results of a batch and returns the status; {@code position} may be empty. */

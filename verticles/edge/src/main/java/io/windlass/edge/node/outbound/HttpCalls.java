@@ -1,16 +1,20 @@
 package io.windlass.edge.node.outbound;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
+import io.vertx.core.internal.VertxInternal;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -22,25 +26,62 @@ public final class HttpCalls {
     private static final int WAITING_MAX = 1_000;
     private static final int BODY_BYTES_MAX = 64 * 1024;
 
-    private final Egress egress;
+    private final Vertx node;
+    private final EgressSettings settings;
+    private Optional<Client> client = Optional.empty();
 
-    /** Creates the HTTP client. */
-    public HttpCalls(Vertx vertx, EgressSettings settings) {
-        this.egress =
-                new Egress(
-                        vertx,
-                        settings,
-                        new HttpClientOptions()
-                                .setConnectTimeout(CONNECT_MILLIS)
-                                .setDecompressionSupported(false),
-                        new PoolOptions()
-                                .setHttp1MaxSize(CONNECTIONS_MAX)
-                                .setMaxWaitQueueSize(WAITING_MAX));
+    private record Client(Context loop, Egress egress) {}
+
+    /** Makes calls for {@code node}, until that is closed. */
+    public HttpCalls(Vertx node, EgressSettings settings) {
+        this.node = node;
+        this.settings = settings;
     }
 
+    /**
+     * The client, made at the first call. It has an event loop of its own, because a receiver that
+     * fails every TLS handshake would keep the loop of a partition busy.
+     */
+    private synchronized Client client() {
+        if (client.isEmpty()) {
+            Vertx own =
+                    Vertx.vertx(
+                            new VertxOptions()
+                                    .setPreferNativeTransport(true)
+                                    .setEventLoopPoolSize(1));
+            ((VertxInternal) node).addCloseHook(closed -> own.close().onComplete(closed));
+            Egress egress =
+                    new Egress(
+                            own,
+                            settings,
+                            new HttpClientOptions()
+                                    .setConnectTimeout(CONNECT_MILLIS)
+                                    .setDecompressionSupported(false),
+                            new PoolOptions()
+                                    .setHttp1MaxSize(CONNECTIONS_MAX)
+                                    .setMaxWaitQueueSize(WAITING_MAX));
+            client =
+                    Optional.of(new Client(((VertxInternal) own).createEventLoopContext(), egress));
+        }
+        return client.get();
+    }
+
+    /** Passes the result to {@code onResult} on the caller's context. */
     void send(HttpCall call, Consumer<CallResult> onResult) {
-        Promise<CallResult> answer = Promise.promise();
-        egress.request(
+        Promise<CallResult> result = ((VertxInternal) node).promise();
+        Client outbound = client();
+        outbound.loop.runOnContext(
+                nothing ->
+                        Future.succeededFuture()
+                                .compose(any -> send(outbound.egress, call))
+                                .onComplete(result));
+        result.future()
+                .otherwise(failure -> CallResult.failed(describe(failure)))
+                .onSuccess(onResult::accept);
+    }
+
+    private static Future<CallResult> send(Egress egress, HttpCall call) {
+        return egress.request(
                         call.tenant(),
                         HttpMethod.valueOf(call.method()),
                         call.url(),
@@ -51,11 +92,7 @@ public final class HttpCalls {
                             return request.send(Buffer.buffer(call.body()))
                                     .compose(response -> read(request, response));
                         })
-                .onComplete(answer);
-        answer.future()
-                .timeout(ANSWER_SECONDS, TimeUnit.SECONDS)
-                .otherwise(failure -> CallResult.failed(describe(failure)))
-                .onSuccess(onResult::accept);
+                .timeout(ANSWER_SECONDS, TimeUnit.SECONDS);
     }
 
     private static String describe(Throwable failure) {

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
@@ -37,6 +39,7 @@ class HttpCallsTest {
     private final List<HttpServerRequest> requests = new CopyOnWriteArrayList<>();
     private final Vertx vertx = Vertx.vertx();
     private final List<String> heard = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Boolean> arrived = new CompletableFuture<>();
     private String url = "";
 
     @BeforeEach
@@ -57,6 +60,7 @@ class HttpCallsTest {
 
     private void serve(HttpServerRequest request) {
         requests.add(request);
+        arrived.complete(true);
         request.body()
                 .onSuccess(
                         body -> {
@@ -104,6 +108,25 @@ class HttpCallsTest {
                                                 List.of(Network.read("127.0.0.0/8").orElseThrow()),
                                                 false)))
                         .status());
+    }
+
+    @Test
+    void aCallIsSentWhileTheLoopOfItsCallerIsBusyAndAnswersOnThatLoop() throws Exception {
+        CompletableFuture<Boolean> isOnLoop = new CompletableFuture<>();
+        Vertx node = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+        Context loop = node.getOrCreateContext();
+        loop.runOnContext(
+                nothing -> {
+                    new HttpCalls(node, USUAL)
+                            .send(
+                                    new HttpCall("POST", url + "/a", Map.of(), "", 0),
+                                    result ->
+                                            isOnLoop.complete(loop.equals(Vertx.currentContext())));
+                    arrived.join();
+                });
+
+        assertTrue(isOnLoop.get(10, TimeUnit.SECONDS));
+        await(node.close());
     }
 
     @Test
