@@ -1,7 +1,6 @@
 package io.windlass.server.simulation.harness;
 
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.Carrier;
 import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.channel.ChannelState;
@@ -9,13 +8,13 @@ import io.windlass.kernel.channel.Courier;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Partition;
+import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 
 /**
  * Serves a partition while this process leads it: delivers its channel messages and submits its due
@@ -59,35 +58,30 @@ record Couriers(Life life, List<Feature<?>> features, List<? extends Alignment.P
 
     @Override
     public <S> void carry(
-            int partition, Feature<S> feature, List<Command<S>> messages, IntConsumer onTaken) {
-        boolean[] isTaken = new boolean[messages.size()];
+            int partition,
+            Feature<S> feature,
+            List<Command<S>> messages,
+            Consumer<List<Reply>> onReplies) {
+        Reply[] replies = new Reply[messages.size()];
         int[] open = {messages.size()};
         Consumer<Partition> task =
                 there -> {
-                    for (int i = 0; i < isTaken.length; i++) {
+                    for (int i = 0; i < replies.length; i++) {
                         int index = i;
                         there.submit(
                                 feature,
                                 messages.get(i),
                                 reply -> {
-                                    isTaken[index] = !(reply.answer() instanceof Unavailable);
+                                    replies[index] = reply;
                                     open[0]--;
                                     if (open[0] == 0) {
-                                        life.post(here -> onTaken.accept(first(isTaken)));
+                                        life.post(here -> onReplies.accept(List.of(replies)));
                                     }
                                 });
                     }
                 };
         if (!deciders.get(partition - 1).post(task)) {
-            onTaken.accept(0);
+            onReplies.accept(List.of());
         }
-    }
-
-    private static int first(boolean[] isTaken) {
-        int count = 0;
-        while (count < isTaken.length && isTaken[count]) {
-            count++;
-        }
-        return count;
     }
 }

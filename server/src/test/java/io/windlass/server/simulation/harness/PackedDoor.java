@@ -7,6 +7,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.partition.Alignment;
+import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.server.simulation.wallet.Parcel;
 import io.windlass.server.simulation.wallet.Told;
@@ -86,13 +87,20 @@ final class PackedDoor<S> {
             int place = places.remove();
             int other = packed.reads(place, lives.size());
             if (other != PackedCommands.NOBODY) {
-                deciders.get(other)
-                        .read(
-                                there -> {
-                                    packed.read(there.committed(feature), place);
-                                    read(packed, places, then, otherwise);
-                                },
-                                otherwise);
+                int[] one = {place};
+                Consumer<Reply> onReply =
+                        reply -> {
+                            if (reply.isAccepted()) {
+                                packed.read(one, reply.answer());
+                                read(packed, places, then, otherwise);
+                            } else {
+                                otherwise.run();
+                            }
+                        };
+                if (!deciders.get(other)
+                        .post(there -> there.submit(feature, packed.reading(one), onReply))) {
+                    otherwise.run();
+                }
                 return;
             }
         }

@@ -37,6 +37,7 @@ import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.orders.OrderAccount;
 import io.windlass.features.wallet.orders.OrderTransfer;
+import io.windlass.features.wallet.packed.NameAccounts;
 import io.windlass.features.wallet.packed.WalletPacked;
 import io.windlass.features.wallet.saga.CreditTransfer;
 import io.windlass.features.wallet.saga.EndTransfer;
@@ -98,6 +99,7 @@ public final class WalletFeature implements ChannelFeature<Wallets>, WalletBatch
                                     HoldCommand.class,
                                     ExpireHold.class,
                                     ClaimIds.class,
+                                    NameAccounts.class,
                                     AwaitFormat.class)
                                     .stream(),
                             Stream.of(Crossings.CHANNELS.<Wallets>command()))

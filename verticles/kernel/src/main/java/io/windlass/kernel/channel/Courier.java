@@ -2,8 +2,10 @@ package io.windlass.kernel.channel;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Partition;
+import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.MessageType;
@@ -97,7 +99,8 @@ public final class Courier<S extends ChannelState> {
                 ChannelAddress.partition(peer.address()),
                 receiver,
                 messages,
-                count -> {
+                replies -> {
+                    int count = taken(replies);
                     way.taken = Math.max(way.taken, before + count);
                     if (batch == way.batch) {
                         way.isBusy = before + count < last;
@@ -106,6 +109,15 @@ public final class Courier<S extends ChannelState> {
                     look(partition);
                     partition.tick();
                 });
+    }
+
+    /** The number of leading messages that have an outcome. */
+    private static int taken(List<Reply> replies) {
+        int count = 0;
+        while (count < replies.size() && !(replies.get(count).answer() instanceof Unavailable)) {
+            count++;
+        }
+        return count;
     }
 
     /** The messages after number {@code before}, up to the size of one delivery. */

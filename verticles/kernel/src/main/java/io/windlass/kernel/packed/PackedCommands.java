@@ -1,5 +1,6 @@
 package io.windlass.kernel.packed;
 
+import io.windlass.base.check.Invariant;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.field.Read;
@@ -49,15 +50,20 @@ public sealed interface PackedCommands<S> permits Packed, PackedItems {
     }
 
     /**
-     * The index of another partition that {@link #read} must visit before the command is decided;
-     * {@link #NOBODY} if there is none.
+     * The index of another partition that {@link #reading} must visit before the command is
+     * decided; {@link #NOBODY} if there is none.
      */
     default int reads(int index, int partitions) {
         return NOBODY;
     }
 
-    /** Reads what the deciding partition lacks from the committed rows of the other one. */
-    default void read(S committed, int index) {}
+    /** The command that reads what those at {@code indexes} need of one other partition. */
+    default ReadCommand<S> reading(int[] indexes) {
+        throw new Invariant("these commands read no other partition");
+    }
+
+    /** Takes the answer to {@link #reading} with the same {@code indexes}. */
+    default void read(int[] indexes, Answer answer) {}
 
     /** See {@link Command#touch}. */
     long touch(S state, int index);

@@ -1,7 +1,6 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.base.check.Invariant;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.LogReader;
@@ -49,6 +48,7 @@ public final class Partition implements Consensus.Listener {
     private final Upkeep upkeep;
     private final Fetching fetching;
     private final Inbox inbox;
+    private final Intake intake;
     private final FrameBuilder builder;
     private final Decider decider;
     private final InFlight inFlight;
@@ -99,6 +99,7 @@ public final class Partition implements Consensus.Listener {
                         this::giveUp,
                         callbacks);
         this.inbox = new Inbox(limits);
+        this.intake = new Intake(inbox, upkeep.room(), hosts, callbacks, world.clock());
         int bytes = reader.settings().eventBytesMax();
         builder = new FrameBuilder(codec, () -> hosts.format(consensus, observer), limits, bytes);
         Runnable tickLater = () -> world.partitionLoop().execute(this::tick);
@@ -118,10 +119,7 @@ public final class Partition implements Consensus.Listener {
 
     /** Queues a command for the next {@link #tick}. */
     public <S> void submit(Feature<S> feature, Command<S> command, Consumer<Reply> onReply) {
-        long now = world.clock().monotonicNanos();
-        WaitingCommand<S> one =
-                new WaitingCommand<>(hosts.of(feature), command, callbacks.safe(onReply), now);
-        takeIn(one, upkeep.room().refusal(one, phase != Phase.RECOVERING));
+        intake.submit(feature, command, onReply, phaseForCommands());
     }
 
     /**
@@ -132,10 +130,7 @@ public final class Partition implements Consensus.Listener {
      */
     public <S> void submit(
             Feature<S> feature, PackedCommands<S> packed, int[] places, Runnable onDone) {
-        long now = world.clock().monotonicNanos();
-        PackedRun<S> run =
-                new PackedRun<>(hosts.of(feature), packed, places, callbacks, onDone, now);
-        takeIn(run, upkeep.room().refusal(feature, packed));
+        intake.submit(feature, packed, places, onDone, phaseForCommands());
     }
 
     /** Decides queued commands while more frames may be in flight. */
@@ -299,14 +294,8 @@ public final class Partition implements Consensus.Listener {
         leaveIfIdle();
     }
 
-    private void takeIn(InboxItem entry, Optional<String> full) {
-        if (phase == Phase.STOPPED || whenIdle.isPresent()) {
-            entry.refuse(new Unavailable(Reason.NO_LEADER, "the partition has stopped"));
-        } else if (full.isPresent()) {
-            entry.refuse(new Unavailable(Reason.STORAGE_FULL, full.get()));
-        } else {
-            inbox.add(entry);
-        }
+    private Phase phaseForCommands() {
+        return whenIdle.isPresent() ? Phase.STOPPED : phase;
     }
 
     private void begin(Optional<Loaded> loaded) {

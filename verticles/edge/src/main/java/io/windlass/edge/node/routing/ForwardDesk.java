@@ -84,7 +84,7 @@ record ForwardDesk(
                     }
                     OpenCommands open =
                             new OpenPacked<>(feature, forwarding.codecs(), opened, places);
-                    new ReadBefore<>(feature, opened, all, forwarding.callers().home())
+                    new ReadBefore<>(feature, opened, all, forwarding, forwarding.callers().home())
                             .start(() -> decide(partition, open, opened::results, onAnswer));
                 });
         return packed.isPresent();

@@ -2,7 +2,6 @@ package io.windlass.edge.node.routing;
 
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.hosting.SystemClock;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.Carrier;
 import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.channel.ChannelState;
@@ -14,7 +13,6 @@ import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -50,26 +48,18 @@ record Messengers(HostedGroups groups, Supplier<Forwarding> forwarding) implemen
 
     @Override
     public <S> void carry(
-            int partition, Feature<S> feature, List<Command<S>> messages, IntConsumer onTaken) {
+            int partition,
+            Feature<S> feature,
+            List<Command<S>> messages,
+            Consumer<List<Reply>> onReplies) {
         Optional<PartitionVerticle> target =
                 groups.all().stream()
                         .filter(one -> one.settings().number() == partition)
                         .findFirst();
         if (target.isEmpty()) {
-            onTaken.accept(0);
+            onReplies.accept(List.of());
             return;
         }
-        forwarding
-                .get()
-                .deliver(
-                        feature, target.get(), messages, replies -> onTaken.accept(taken(replies)));
-    }
-
-    private int taken(List<Reply> replies) {
-        int count = 0;
-        while (count < replies.size() && !(replies.get(count).answer() instanceof Unavailable)) {
-            count++;
-        }
-        return count;
+        forwarding.get().deliver(feature, target.get(), messages, onReplies);
     }
 }

@@ -57,7 +57,7 @@ final class PackedCall<S> {
         }
         IndexesByPartition.Sender sender =
                 (partition, indexes, onEnded) -> send(partition, indexes, home, onEnded);
-        new ReadBefore<>(feature, packed, partitions, home)
+        new ReadBefore<>(feature, packed, partitions, forwarding, home)
                 .start(() -> shares.send(home, sender, onDone));
     }
 

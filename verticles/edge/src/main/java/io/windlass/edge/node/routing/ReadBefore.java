@@ -3,15 +3,16 @@ package io.windlass.edge.node.routing;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.packed.PackedCommands;
+import io.windlass.kernel.packed.ReadCommand;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Partition;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 
 /**
  * Lets packed commands read the rows they need from other partitions before they are submitted. If
@@ -23,69 +24,65 @@ record ReadBefore<S>(
         Feature<S> feature,
         PackedCommands<S> packed,
         List<PartitionVerticle> partitions,
+        Forwarding forwarding,
         Mailbox<Runnable> home) {
     /**
      * Runs {@code then} on the caller's loop when everything is read; at once if there is nothing
      * to read.
      */
     void start(Runnable then) {
-        Map<Integer, int[]> places = partitions.size() == 1 ? Map.of() : places();
-        if (places.isEmpty()) {
-            then.run();
-            return;
+        IndexesByPartition needs = new IndexesByPartition(partitions.size(), packed.count());
+        boolean isNeeded = false;
+        for (int i = 0; i < packed.count() && partitions.size() > 1; i++) {
+            int partition = packed.reads(i, partitions.size());
+            if (partition != PackedCommands.NOBODY) {
+                needs.add(partition, i);
+                isNeeded = true;
+            }
         }
-        int[] open = {places.size()};
-        Runnable done =
-                () ->
+        if (isNeeded) {
+            home.put(() -> needs.send(home, this::read, then));
+        } else {
+            then.run();
+        }
+    }
+
+    private void read(int index, int[] indexes, Runnable done) {
+        PartitionVerticle partition = partitions.get(index);
+        ReadCommand<S> command = packed.reading(indexes);
+        Consumer<Answer> take =
+                answer ->
                         home.put(
                                 () -> {
-                                    open[0]--;
-                                    if (open[0] == 0) {
-                                        then.run();
+                                    try {
+                                        packed.read(indexes, answer);
+                                    } catch (RuntimeException | Error exception) {
+                                        InternalErrors.ROUTING.add(exception);
                                     }
+                                    done.run();
                                 });
-        places.forEach((partition, indexes) -> read(partitions.get(partition), indexes, done));
-    }
-
-    private void read(PartitionVerticle partition, int[] indexes, Runnable done) {
-        boolean isSent =
-                partition.read(
-                        Freshness.NEWEST,
-                        here -> {
-                            try {
-                                read(here, indexes);
-                            } catch (RuntimeException | Error exception) {
-                                InternalErrors.ROUTING.add(exception);
-                            }
-                            done.run();
-                        });
-        if (!isSent) {
-            done.run();
+        if (forwarding.format().inUse() < ReadCommand.FORMAT) {
+            readReplica(partition, command, take);
+        } else {
+            forwarding.deliver(feature, partition, command, reply -> take.accept(reply.answer()));
         }
     }
 
-    private void read(Optional<Partition> here, int[] indexes) {
-        if (here.isPresent()) {
-            S committed = here.get().committed(feature);
-            for (int index : indexes) {
-                packed.read(committed, index);
-            }
+    /** During an upgrade the leader may not know the command, and every node has a replica. */
+    private void readReplica(
+            PartitionVerticle partition, ReadCommand<S> command, Consumer<Answer> take) {
+        if (!partition.read(Freshness.NEWEST, here -> take.accept(answer(here, command)))) {
+            take.accept(NodeReplies.FULL);
         }
     }
 
-    /** The indexes of the commands that need each partition. */
-    private Map<Integer, int[]> places() {
-        Map<Integer, int[]> places = new TreeMap<>();
-        for (int partition = 0; partition < partitions.size(); partition++) {
-            int number = partition;
-            int[] indexes =
-                    IntStream.range(0, packed.count())
-                            .filter(index -> packed.reads(index, partitions.size()) == number)
-                            .toArray();
-            if (indexes.length > 0) {
-                places.put(partition, indexes);
-            }
+    private Answer answer(Optional<Partition> here, ReadCommand<S> command) {
+        try {
+            return here.map(replica -> command.read(replica.committed(feature)))
+                    .orElse(NodeReplies.NOT_HERE);
+        } catch (RuntimeException | Error exception) {
+            InternalErrors.ROUTING.add(exception);
+            return Unavailable.FAILED;
         }
-        return places;
     }
 }

@@ -200,6 +200,11 @@ public abstract class Wallets implements ChannelState {
         return text(details.word(handle, AccountDetail.ID_REFERENCE));
     }
 
+    /** The id of an existing account, in UTF-8. */
+    public byte[] idBytesOf(long handle) {
+        return bytes.get(details.word(handle, AccountDetail.ID_REFERENCE));
+    }
+
     public Metadata metadataOf(AccountProfile profile) {
         return profile.metadataReference() == 0
                 ? Metadata.NONE

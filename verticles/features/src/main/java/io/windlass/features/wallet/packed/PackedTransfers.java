@@ -4,7 +4,6 @@ import static io.windlass.base.wire.LittleEndian.u16;
 import static io.windlass.base.wire.LittleEndian.u64;
 import static io.windlass.base.wire.LittleEndian.u8;
 
-import io.windlass.base.check.Invariant;
 import io.windlass.base.layout.TransferLayout;
 import io.windlass.base.wire.Sink;
 import io.windlass.features.wallet.ledger.AccountId;
@@ -14,21 +13,19 @@ import io.windlass.features.wallet.ledger.Settled;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Transferred;
-import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.packed.PackedBytes;
+import io.windlass.kernel.packed.ReadCommand;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.RowType;
 import java.util.BitSet;
 import java.util.Optional;
@@ -45,15 +42,11 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
 
     static final String UNSUPPORTED = "unsupported-operation";
     static final String UNKNOWN_HANDLE = "unknown-handle";
-    private static final AccountId MISSING = AccountId.of(0, "");
+    private static final Payees NO_PAYEES = new Payees(0);
 
     private final TransferResults results;
 
-    /** The destination partition of each cross-partition item; empty if there is no such item. */
-    private int[] others = {};
-
-    /** The ids of these accounts, which are read there; null if that has failed. */
-    private AccountId[] credited = {};
+    private Payees payees = NO_PAYEES;
 
     /** The items that were answered before they were routed. */
     private final BitSet refused = new BitSet();
@@ -126,11 +119,11 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
 
     @Override
     public int across(int index, int partitions, int first) {
-        if (others.length == 0) {
-            others = new int[count()];
-            credited = new AccountId[count()];
+        if (payees == NO_PAYEES) {
+            payees = new Payees(count());
         }
-        others[index] = first + partitionOf(word(index, TransferLayout.CREDIT_AT), partitions);
+        payees.expect(
+                index, first + partitionOf(word(index, TransferLayout.CREDIT_AT), partitions));
         return partitionOf(word(index, TransferLayout.DEBIT_AT), partitions);
     }
 
@@ -142,15 +135,23 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
     }
 
     @Override
-    public void read(Wallets committed, int index) {
-        long credit = word(index, TransferLayout.CREDIT_AT);
-        AccountView view = committed.credited();
-        boolean isThere = committed.view(credit, view) && view.tenant() == caller().tenant();
-        credited[index] = isThere ? new AccountId(committed.idOf(credit), view.name()) : MISSING;
+    public ReadCommand<Wallets> reading(int[] indexes) {
+        Sink handles = new Sink(indexes.length * Long.BYTES);
+        for (int index : indexes) {
+            handles.u64(word(index, TransferLayout.CREDIT_AT));
+        }
+        return NameAccounts.of(caller().tenant(), handles.toBytes());
+    }
+
+    @Override
+    public void read(int[] indexes, Answer answer) {
+        if (answer instanceof Answer.Accepted accepted) {
+            payees.take(indexes, NameAccounts.names(accepted));
+        }
     }
 
     private boolean isAcross(int index) {
-        return others.length > 0 && others[index] != 0;
+        return payees.partition(index) != 0;
     }
 
     private static int partitionOf(long handle, int partitions) {
@@ -214,10 +215,10 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
                     "no account has the handle " + word(index, TransferLayout.DEBIT_AT));
         }
         boolean isAcross = isAcross(index);
-        if (isAcross && credited[index] == null) {
+        if (isAcross && !payees.isRead(index)) {
             return Read.good(new Postponed());
         }
-        if (isAcross ? credited[index].equals(MISSING) : !isOwn(state, credit)) {
+        if (isAcross ? !payees.exists(index) : !isOwn(state, credit)) {
             return Read.bad(
                     UNKNOWN_HANDLE,
                     "credit",
@@ -225,7 +226,7 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
         }
         AccountId to =
                 isAcross
-                        ? credited[index]
+                        ? payees.id(index)
                         : new AccountId(state.idOf(credit), state.nameOf(credit));
         AccountId from = new AccountId(state.idOf(debit), state.nameOf(debit));
         Transfer transfer =
@@ -236,8 +237,8 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
         return Read.good(
                 u8(bytes(), index * TransferLayout.BYTES + TransferLayout.FLAGS_AT)
                                 == TransferLayout.TCC
-                        ? GroupTransfer.single(transfer, others[index], true)
-                        : new TransferAcross(transfer, others[index], true));
+                        ? GroupTransfer.single(transfer, payees.partition(index), true)
+                        : new TransferAcross(transfer, payees.partition(index), true));
     }
 
     @Override
@@ -274,23 +275,5 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
 
     private int currency(int index) {
         return u16(bytes(), index * TransferLayout.BYTES + TransferLayout.CURRENCY_AT);
-    }
-
-    /** Stands for a transfer whose receiver's partition could not be read; it has no bytes. */
-    private record Postponed() implements Command<Wallets> {
-        @Override
-        public int type() {
-            return WalletCommand.TRANSFER;
-        }
-
-        @Override
-        public void write(Sink sink) {
-            throw new Invariant("packed transfers go to other nodes as they came");
-        }
-
-        @Override
-        public Outcome<Wallets> decide(Wallets state, Moment moment) {
-            return Outcome.answered(SharedTable.STALE);
-        }
     }
 }

@@ -1,0 +1,61 @@
+package io.windlass.kernel.partition;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.answer.Unavailable.Reason;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.packed.PackedCommands;
+import io.windlass.kernel.packed.ReadCommand;
+import io.windlass.kernel.ports.Clock;
+import io.windlass.kernel.rule.Command;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Admits commands to the inbox, or answers them at once. */
+record Intake(Inbox inbox, SpaceGuard room, FeatureStates hosts, Callbacks callbacks, Clock clock) {
+    <S> void submit(Feature<S> feature, Command<S> command, Consumer<Reply> onReply, Phase phase) {
+        Hosted<S> hosted = hosts.of(feature);
+        WaitingCommand<S> one =
+                new WaitingCommand<>(
+                        hosted, command, callbacks.safe(onReply), clock.monotonicNanos());
+        Optional<Answer> lasting =
+                phase == Phase.LEADING && command instanceof ReadCommand<S> read
+                        ? read.readLasting(hosted.committed())
+                        : Optional.empty();
+        if (lasting.isPresent()) {
+            one.onReply().accept(Reply.of(lasting.get()));
+        } else {
+            admit(
+                    one,
+                    room.refusal(one, phase == Phase.LEADING || phase == Phase.FOLLOWING),
+                    phase);
+        }
+    }
+
+    <S> void submit(
+            Feature<S> feature,
+            PackedCommands<S> packed,
+            int[] places,
+            Runnable onDone,
+            Phase phase) {
+        PackedRun<S> run =
+                new PackedRun<>(
+                        hosts.of(feature),
+                        packed,
+                        places,
+                        callbacks,
+                        onDone,
+                        clock.monotonicNanos());
+        admit(run, room.refusal(feature, packed), phase);
+    }
+
+    private void admit(InboxItem entry, Optional<String> full, Phase phase) {
+        if (phase == Phase.STOPPED) {
+            entry.refuse(new Unavailable(Reason.NO_LEADER, "the partition has stopped"));
+        } else if (full.isPresent()) {
+            entry.refuse(new Unavailable(Reason.STORAGE_FULL, full.get()));
+        } else {
+            inbox.add(entry);
+        }
+    }
+}
