@@ -1,9 +1,12 @@
 # The settings of one node, with their defaults. Environment variables (WINDLASS_HTTP_PORT) and
-# arguments (--set http.port=8081) override them.
+# arguments (--set http.port=8081) override them. KEY.file names a file that holds the value of KEY,
+# for secrets: WINDLASS_STRIPE_KEY_FILE=/run/secrets/stripe.
 
 http:
-  host: 127.0.0.1   # without API keys a node listens on loopback only
-  port: 8080
+  host: 127.0.0.1   # the address of all client ports; without API keys a node listens on loopback only
+  port: 8080        # the HTTP port; 0: any free port
+  url: ""           # the address that buyers' browsers reach the node by, such as https://pay.example;
+                    # empty: the one that it listens on
   loops: 0          # dedicated event loops for HTTP; 0: one for each spare processor, or else HTTP
                     # shares the loops of the partitions
   keys: []          # API keys, as --new-key prints them; empty: no authentication. SIGHUP reloads them
@@ -12,37 +15,38 @@ http:
                     # each line of a stream counts: they are served, and the next request gets 429
   burst: 0          # the size of the token bucket; 0: the requests of one second
   tls:
-    certificate: "" # PEM files, reloaded without a restart
-    key: ""
+    certificate: "" # the certificate chain of all client ports, a PEM file that is reloaded without a
+                    # restart; empty: no TLS
+    key: ""         # the private key of the certificate, a PEM file
   connections: 10000   # maximum open connections, fewer if ulimit -n is low; further ones are closed
   address:
-    connections: 5000  # maximum from one client address
+    connections: 5000  # maximum open connections from one client address
   idle:
     seconds: 75     # idle and keep-alive timeout. Keep it above that of your load balancer (often
                     # 60 s; 600 s on Google Cloud, so set 620), or it sends requests into closing
                     # connections
   header:
     seconds: 5      # timeout for the first request headers of a connection
-    bytes: 16384
+    bytes: 16384    # maximum size of all headers of a request
   line:
-    bytes: 8192
+    bytes: 8192     # maximum size of the request line
   body:
     seconds: 20     # timeout for a request body, plus a second for each KiB received
-    bytes: 65536
+    bytes: 65536    # maximum size of a request body; batches have their own limit
   bodies:
     bytes: 0        # memory for all incomplete request bodies, above it 503; 0: the part requests of memory
   stream:           # limits of each WebSocket at /v1/stream
-    bytes: 69632    # maximum message size
-    requests: 256   # maximum requests in flight
-    queue: 262144   # a client is disconnected if this many bytes stay unread for this many seconds
-    seconds: 10
+    bytes: 69632    # maximum size of a WebSocket message
+    requests: 256   # maximum requests in flight on a WebSocket
+    queue: 262144   # a client is disconnected if this many bytes stay unread for http.stream.seconds
+    seconds: 10     # the time for which http.stream.queue may stay full
 
 jwt:                # JWTs of an identity provider as tokens of end users
   keys: ""          # a JWKS address, or a file with a JWKS or a public key in PEM; empty: disabled
   issuer: ""        # the required claim iss
   audience: ""      # the required claim aud
   claim: sub        # the claim that names the user
-  tenant: 0
+  tenant: 0         # the tenant of these users
 
 access:
   legacy: auto      # auto: in a data directory of an earlier release, every tenant can run the cluster and
@@ -68,11 +72,51 @@ queue:
 
 kafka:              # an external Kafka, which gets every leaderboard score at least once
   servers: ""       # bootstrap servers, host:port separated by commas; empty: disabled
-  topic: windlass-events
+  topic: windlass-events   # the topic for the scores
   properties: ""    # a file with further client settings, such as security.protocol and sasl.jaas.config
 
 wallet:
   topic: ""         # the Kafka topic for the events of accounts; empty: disabled
+  events:
+    topic: ""       # the Kafka topic for business events, such as transfer.succeeded; empty: disabled
+
+psp: sandbox        # the payment provider: sandbox, where test cards pay; stripe; or none
+
+stripe:
+  key: ""           # the secret key of the node's account at Stripe
+  webhook:
+    secret: ""      # the secret that Stripe signs its webhooks with
+  url: https://api.stripe.com   # the address of Stripe's API
+  tenant: 0         # the tenant that books the account's entries of no payment, such as payouts to the bank
+  poll:
+    seconds: 300    # maximum interval between two readings of the balance transactions
+
+sandbox:
+  webhooks: ""      # the address that the payment sandbox posts its webhooks to; empty: this node
+  faults: []        # faults that the sandbox injects: slow, late, twice, reordered, silent
+
+reconciliation:
+  time: ""          # the UTC time of the nightly reconciliation of payments, such as "02:30"; empty: disabled
+
+metrics:
+  series: 500000    # maximum active series of each tenant
+  forward:
+    url: ""         # another store that gets all samples by remote_write; empty: disabled
+    token: ""       # the bearer token for that store
+  queue:
+    topic: ""       # a topic of the node's own queue that samples are read from; empty: disabled
+  kafka:
+    topic: ""       # a topic of kafka.servers that samples are read from; empty: disabled
+
+smtp:
+  host: ""          # a mail relay for alerts, which needs no login; empty: disabled
+  port: 25          # the port of the relay
+  from: windlass@localhost   # the sender of alerts by mail
+
+phone:
+  url: ""           # a voice provider for alerts, which calls when JSON is posted to it; empty: disabled
+  token: ""         # the bearer token for that provider
+  from: ""          # the number that calls come from
 
 friends:            # nearby friends
   backend: embedded # redis: redis.server also caches each location, with a TTL of 10 minutes
@@ -82,10 +126,11 @@ friends:            # nearby friends
     millis: 0       # minimum interval between pushes to a client, which coalesces updates; 0: none
   history:
     days: 30        # retention of the location history in data.dir/trails; 0: disabled
+    topic: ""       # the Kafka topic that gets every location; empty: disabled
 
 redis:              # mirrors leaderboards to sorted sets, one for each season: leaderboard:chess:1
-  server: ""        # such as redis://127.0.0.1:6379, or rediss:// for TLS; empty: disabled
-  prefix: "leaderboard:"
+  server: ""        # an external Redis, such as redis://127.0.0.1:6379, or rediss:// for TLS; empty: disabled
+  prefix: "leaderboard:"   # the beginning of the names of the sorted sets
 
 node:
   id: 1             # the name of this node in peers.nodes
@@ -93,10 +138,12 @@ node:
 peers:              # the Raft cluster; conf/cluster.yaml is an example with three nodes
   nodes: []         # all nodes, this one included, as name=host:port; empty: standalone
   name: windlass    # the cluster name; a node with another name is rejected
+  listen: ""        # the host or host:port to listen on, such as 0.0.0.0 in a container or behind NAT;
+                    # empty: this node's address in peers.nodes, once its name resolves
   tls:              # mutual TLS: only nodes with a certificate of this authority may connect
-    certificate: "" # PEM files
-    key: ""
-    authority: ""
+    certificate: "" # the certificate chain that this node shows to the others, a PEM file; empty: no TLS
+    key: ""         # the private key of the certificate, a PEM file
+    authority: ""   # the authority that signs the certificates of all nodes, a PEM file
 
 directory:          # a Hazelcast map of leaders, for when the local replica does not know the leader
   port: 0           # the Hazelcast port; 0: disabled. Its offset from the port in peers.nodes must be
@@ -111,9 +158,9 @@ disk:
 
 groups:
   money:
-    partitions: 1   # for wallet, payments and hotels; fixed at the first start
+    partitions: 1   # partitions for wallet, payments and hotels; fixed at the first start
   live:
-    partitions: 1   # for leaderboards, each in one partition; fixed when the first one is created
+    partitions: 1   # partitions for leaderboards, each in one partition; fixed when the first one is created
     days: auto      # retention of the log; 0: unlimited. auto: 30, but unlimited in a data directory
                     # that an earlier version created
   queue:
@@ -132,17 +179,19 @@ log:
     hours: 24          # the interval of checksum scrubs, the first after a start; 0: disabled
 
 snapshot:
-  bytes: 268435456   # a snapshot is written after this many bytes of events,
-  events: 2000000    # or after this many events, or this number / 200 of log frames (at least 10,000).
-                     # A large state waits until the new log is half its size; above 64 MiB, twice
+  bytes: 268435456   # a snapshot is written after this many bytes of events
+  events: 2000000    # a snapshot is written after this many events, or this number / 200 of log frames
+                     # (at least 10,000). A large state waits until the new log is half its size;
+                     # above 64 MiB, twice its size
 
 ids:                 # idempotency keys (transaction ids), which never expire
-  hot: 4000000       # the newest of each partition stay in memory, about 80 bytes each; fewer once the
-                     # tables use half of their memory
-  sealed: 1000000    # ids in each file on disk; fewer when memory is short
+  hot: 4000000       # this many transaction ids of each partition stay in memory, about 80 bytes each;
+                     # fewer once the tables use half of their memory
+  sealed: 1000000    # older ids in each file on disk; fewer when memory is short
 
-systems: all         # or a list of wallet, payments, hotel, leaderboards, friends, places, queue, metrics;
-                     # the same on all nodes. Payments bring the wallet, and hotels both
+systems: all         # the systems to serve: all, or a list of wallet, payments, hotel, leaderboards, friends,
+                     # places, queue, metrics; the same on all nodes. Payments bring the wallet, and
+                     # hotels both
 
 memory:              # 80% of the heap is divided into parts; GET /v1/info shows them
   parts: []          # percent of the heap for some parts, like [series=20%, live=2%]; the others share the rest

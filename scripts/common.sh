@@ -76,6 +76,11 @@ prepare() {
     hold_build "$target"
 }
 
+# commit: of the sources, with -dirty if they differ from it; nothing outside a clone.
+commit() {
+    [[ ! -e $root/.git ]] || git -C "$root" describe --always --dirty --abbrev=8 --exclude='*' 2> /dev/null || true
+}
+
 # is_built: whether the last build is newer than all sources.
 is_built() {
     local built=$root/server/$target/built
@@ -105,7 +110,7 @@ build() (
     need mvn maven
     say "building"
     touch "$out/started"
-    JAVA_HOME=$1 mvn -f "$root/pom.xml" -B -ntp -q -Pfast -Dtarget.name="$target" \
+    JAVA_HOME=$1 mvn -f "$root/pom.xml" -B -ntp -q -Pfast -Dtarget.name="$target" -Dbuild.commit="$(commit)" \
         package -DskipTests dependency:build-classpath \
         -Dmdep.includeScope=test -Dmdep.outputFile="$target/class.path" 8>&- 9>&- >&2
     keep_old_paths

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.windlass</groupId>
     <artifactId>windlass</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0-SNAPSHOT</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
 
@@ -105,6 +105,17 @@
     <resources>
       <resource>
         <directory>src/main/resources</directory>
+        <excludes>
+          <exclude>windlass-build.properties</exclude>
+        </excludes>
+      </resource>
+      <!-- The scripts pass the commit as -Dbuild.commit. -->
+      <resource>
+        <directory>src/main/resources</directory>
+        <includes>
+          <include>windlass-build.properties</include>
+        </includes>
+        <filtering>true</filtering>
       </resource>
       <!-- The table of current figures is a page of the manual. -->
       <resource>

@@ -8,7 +8,9 @@ import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.HttpConfig;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.Systems;
+import io.windlass.server.process.BuildInfo;
 import io.windlass.server.process.Hangup;
+import io.windlass.server.process.OwnName;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
@@ -59,6 +61,7 @@ public final class Main {
                         Path.of(settings.text(Setting.DATA_DIR)),
                         settings.count(Setting.DISK_RESERVE_BYTES));
         NodeConfig config = NodeConfig.of(settings, new GroupCounts(disk));
+        LOG.info("{}", BuildInfo.OWN);
         LOG.info("starting; settings: {}", settings.changes());
         LOG.info("limits: {}", JsonWriter.write(config.allLimits()));
         warnOfFewFiles(settings, config);
@@ -71,6 +74,9 @@ public final class Main {
                 && config.payments().hasSandbox()
                 && !config.http().keys().isEmpty()) {
             LOG.warn("the payment sandbox is on, so test cards pay: set psp to stripe or none");
+        }
+        if (config.peers().listenHost().isPresent()) {
+            OwnName.await(config.peers().listenHost().get());
         }
         Node node = new Node(config, disk, Features::with, lastLine -> end(FAILED, lastLine));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "stop"));

@@ -19,6 +19,7 @@ import io.windlass.server.manual.Manual;
 import io.windlass.server.partitions.DataGuard;
 import io.windlass.server.partitions.NodePartitions;
 import io.windlass.server.partitions.Upgrade;
+import io.windlass.server.process.BuildInfo;
 import io.windlass.server.replica.ReplicaStatus;
 import java.util.List;
 import java.util.Optional;
@@ -73,6 +74,7 @@ final class NodeInfo implements NodeStatus {
         return out -> {
             out.text("name", "windlass");
             out.text("version", version());
+            out.text("commit", BuildInfo.OWN.commit());
             out.text("node_id", nodeId);
             out.number("binary_port", binaryPort);
             out.number("format", service.format().inUse());
@@ -179,7 +181,6 @@ final class NodeInfo implements NodeStatus {
 
     @Override
     public String version() {
-        String packaged = NodeInfo.class.getPackage().getImplementationVersion();
-        return packaged == null ? "development" : packaged;
+        return BuildInfo.OWN.version();
     }
 }

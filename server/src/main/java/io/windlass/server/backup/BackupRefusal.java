@@ -1,5 +1,7 @@
 package io.windlass.server.backup;
 
+import io.windlass.server.cli.ExitCode;
+
 /** The reason why a backup failed or is invalid: a sentence and the exit code of the process. */
 final class BackupRefusal extends Exception {
     private static final long serialVersionUID = 1L;
@@ -7,19 +9,19 @@ final class BackupRefusal extends Exception {
     /** The exit codes other than 0. */
     enum Code {
         /** The operation failed midway, for example on a full disk or an unreadable file. */
-        FAILED(1),
+        FAILED(ExitCode.FAILED),
         /** Nothing was started, because the arguments or the directories they name are invalid. */
-        REFUSED(2),
+        REFUSED(ExitCode.USAGE),
         /** The data are damaged, or of an unknown format. */
-        DAMAGED(3);
+        DAMAGED(ExitCode.UNSOUND);
 
-        private final int exit;
+        private final ExitCode exit;
 
-        Code(int exit) {
+        Code(ExitCode exit) {
             this.exit = exit;
         }
 
-        int exit() {
+        ExitCode exit() {
             return exit;
         }
     }

@@ -1,5 +1,5 @@
 /**
- * {@code scripts/backup}: copies the data directory of a running node, and verifies such copies.
+ * {@code windlass backup}: copies the data directory of a running node, and verifies such copies.
  *
  * <pre>
  *   DIR/groups                 as in the data directory, at one point in time;

@@ -6,6 +6,7 @@ import io.windlass.edge.node.outbound.AddressPolicy;
 import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.edge.node.outbound.HttpUrl;
 import io.windlass.edge.node.outbound.Network;
+import io.windlass.server.process.BuildInfo;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
@@ -26,7 +27,6 @@ final class OutboundConfig {
                 settings.list(Setting.OUTBOUND_NETWORKS).stream()
                         .map(OutboundConfig::network)
                         .toList();
-        String version = OutboundConfig.class.getPackage().getImplementationVersion();
         return new EgressSettings(
                 new AddressPolicy(networks, isLocal),
                 proxy(settings),
@@ -34,7 +34,7 @@ final class OutboundConfig {
                         .map(host -> host.toLowerCase(Locale.ROOT))
                         .toList(),
                 trust(settings),
-                "Windlass/" + (version == null ? "development" : version));
+                "Windlass/" + BuildInfo.OWN.version());
     }
 
     private static Network network(String text) {

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param node this node's name
  * @param cluster the name of the cluster
  * @param nodes the peer addresses of all nodes, including this one; empty on a standalone node
+ * @param listen the address to listen on, in place of this node's in {@code nodes}
  * @param tls the mutual TLS settings; if empty, every client of the port is trusted
  * @param directoryPort the port of the leader directory; 0 disables it
  */
@@ -34,6 +35,7 @@ public record PeerConfig(
         String node,
         String cluster,
         Map<String, Address> nodes,
+        Optional<Address> listen,
         Optional<PeerTls> tls,
         int directoryPort) {
     /** With more replicas every write waits for more disks, and a majority is not safer. */
@@ -66,6 +68,7 @@ public record PeerConfig(
                 node,
                 settings.text(Setting.PEERS_NAME),
                 nodes,
+                listen(settings, nodes.get(node)),
                 tls(settings),
                 settings.number(Setting.DIRECTORY_PORT, 0, PORT_MAX));
     }
@@ -94,9 +97,11 @@ public record PeerConfig(
      */
     public Optional<PeerSettings> network(String partitions) {
         String common = cluster + " (partitions: " + partitions + ")";
+        Map<String, Address> bound = new LinkedHashMap<>(nodes);
+        listen.ifPresent(own -> bound.put(node, own));
         return nodes.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PeerSettings(common, node, nodes, tls, PeerBounds.USUAL));
+                : Optional.of(new PeerSettings(common, node, bound, tls, PeerBounds.USUAL));
     }
 
     /** The members of the directory of leaders; empty if this node has none. */
@@ -125,6 +130,30 @@ public record PeerConfig(
                     });
         }
         return places;
+    }
+
+    /** The host that this node listens on for its peers; empty on a standalone node. */
+    public Optional<String> listenHost() {
+        return listen.or(() -> Optional.ofNullable(nodes.get(node))).map(Address::host);
+    }
+
+    private static Optional<Address> listen(Settings settings, Address own) {
+        String text = settings.text(Setting.PEERS_LISTEN);
+        if (text.isEmpty() || own == null) {
+            return Optional.empty();
+        }
+        Matcher parts = Pattern.compile("(" + HOST + ")(?::([1-9][0-9]{0,4}))?").matcher(text);
+        int port =
+                !parts.matches()
+                        ? 0
+                        : parts.group(2) == null ? own.port() : Integer.parseInt(parts.group(2));
+        if (port == 0 || port > PORT_MAX) {
+            throw new SettingsException(
+                    "peers.listen is "
+                            + text
+                            + ", it has to be host or host:port, such as 0.0.0.0 or [::]");
+        }
+        return Optional.of(new Address(parts.group(1).replaceAll("[\\[\\]]", ""), port));
     }
 
     private static Optional<PeerTls> tls(Settings settings) {

@@ -1,124 +1,92 @@
 package io.windlass.server.demo;
 
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.windlass.server.cli.Subcommand;
+import io.windlass.server.cli.TargetOptions;
 import io.windlass.server.imports.payments.Hints;
 import io.windlass.server.imports.payments.PaymentFormat;
 import io.windlass.server.imports.rows.UnclearFileException;
 import io.windlass.server.nodeapi.NodeApi;
-import io.windlass.server.process.CommandNames;
+import io.windlass.server.progress.ProgressBar;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.ConnectException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
-/**
- * The program of {@code scripts/demo}.
- *
- * <p>Exit codes: 0 when every line got its answer, 1 otherwise, 2 for invalid arguments.
- */
-public final class Demo {
-    private static final int UNDELIVERED = 1;
-    private static final int WRONG_ARGUMENTS = 2;
-    private static final String TERMINAL = "windlass.terminal";
+/** {@code windlass demo}. */
+@Command(
+        name = "demo",
+        description = "Posts the transfers of a CSV file, or generated ones, to a node.")
+public final class Demo extends Subcommand {
+    @Mixin private DemoOptions options;
+    @Mixin private TargetOptions target;
 
-    private final PrintStream out;
-    private final PrintStream err;
-
-    Demo(PrintStream out, PrintStream err) {
-        this.out = out;
-        this.err = err;
-    }
-
-    /** Runs the program and exits the process. */
-    public static void main(String[] arguments) {
-        System.exit(new Demo(System.out, System.err).run(List.of(arguments)));
-    }
-
-    /** Runs and returns the exit code. */
-    int run(List<String> arguments) {
-        if (arguments.contains("--help")) {
-            new DemoOptions().parser().usage(out);
-            return 0;
-        }
-        try {
-            return run(DemoOptions.of(arguments));
-        } catch (ParameterException e) {
-            err.println(e.getMessage());
-            e.getCommandLine().usage(err);
-            return WRONG_ARGUMENTS;
-        } catch (IOException e) {
-            err.println("demo: " + e.getMessage());
-            return UNDELIVERED;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return UNDELIVERED;
-        }
-    }
-
-    private int run(DemoOptions options) throws IOException, InterruptedException {
-        if (options.out.isPresent() && options.sample) {
-            Sample.write(options.out.get(), options.seed, options.lines);
-            err.println("wrote " + options.lines + " lines to " + options.out.get());
-            return 0;
-        }
-        if (!options.sample) {
-            Path file = options.file.orElseThrow();
-            if (!Files.isReadable(file)) {
-                throw new IOException("cannot read " + file);
+    @Override
+    protected void run() throws IOException, InterruptedException {
+        options.check();
+        if (options.file.isPresent()) {
+            if (!Files.isReadable(options.file.get())) {
+                throw new IOException("cannot read " + options.file.get());
             }
-            return post(options, file, options.target().orElse(usualNode()));
+            post(options.file.get(), target.connect(terminal()));
+        } else if (!options.sample) {
+            throw usage("name a FILE.csv, or use --sample");
+        } else if (options.out.isPresent()) {
+            Sample.write(options.out.get(), options.seed, options.lines);
+            terminal().err().println("wrote " + options.lines + " lines to " + options.out.get());
+        } else {
+            postGenerated();
         }
+    }
+
+    private void postGenerated() throws IOException, InterruptedException {
         Path file = Files.createTempFile("windlass-demo", ".csv");
         try {
             Sample.write(file, options.seed, options.lines);
-            return options.target().isPresent()
-                    ? post(options, file, options.target().get())
-                    : postToOwnNode(options, file);
+            if (target.isGiven()) {
+                post(file, target.connect(terminal()));
+                return;
+            }
+            try (OwnNode node = OwnNode.start()) {
+                String started = "started a node of its own at " + node.address();
+                terminal().err().println(started + ", for this run only");
+                post(file, TargetOptions.connectOpen(terminal(), node.address()));
+            }
         } finally {
             Files.delete(file);
         }
     }
 
-    private int postToOwnNode(DemoOptions options, Path file)
-            throws IOException, InterruptedException {
-        try (OwnNode node = OwnNode.start()) {
-            err.println("started a node of its own at " + node.address() + ", for this run only");
-            options.key = "";
-            return post(options, file, node.address());
-        }
-    }
-
-    private int post(DemoOptions options, Path file, URI address)
-            throws IOException, InterruptedException {
+    private void post(Path file, NodeApi node) throws IOException, InterruptedException {
         PaymentFormat format = format(file, options.hints());
-        Vertx vertx = Vertx.vertx();
-        try {
-            NodeApi node = new NodeApi(vertx, address, options.key, options.authority);
-            get(node, address, "/health/ready");
-            boolean terminal = Boolean.getBoolean(TERMINAL);
-            DemoRun run = new DemoRun(vertx, node, err, terminal);
-            DemoRun.Result result = run.run(file, format, options.externals);
-            DemoSummary report = new DemoSummary(out);
+        get(node, "/health/ready");
+        PrintStream err = terminal().err();
+        DemoRun run = new DemoRun(node.vertx(), node, err, ProgressBar.hasTerminal());
+        DemoRun.Result result = run.run(file, format, options.externals);
+        DemoSummary report = new DemoSummary(terminal().out());
+        if (!isJson()) {
             report.print(result);
-            if (format.hasTimes()) {
-                err.println("the times in the file are not kept: payments have that of the ledger");
+        }
+        if (format.hasTimes()) {
+            err.println("the times in the file are not kept: payments have that of the ledger");
+        }
+        JsonObject json = DemoSummary.json(result);
+        if (result.isDelivered()) {
+            JsonObject books = get(node, "/v1/audit/trial-balance");
+            json.put("trial_balance", books);
+            if (!isJson()) {
+                report.print(books);
             }
-            if (result.isDelivered()) {
-                report.print(get(node, address, "/v1/audit/trial-balance"));
-                return 0;
-            }
-            err.println(
-                    "demo: not every line got an answer; run it again, what was posted is not"
-                            + " posted twice");
-            return UNDELIVERED;
-        } finally {
-            vertx.close();
+        }
+        if (isJson()) {
+            print(json);
+        }
+        if (!result.isDelivered()) {
+            throw new IOException(
+                    "not every line got an answer; run it again, what was posted is not posted twice");
         }
     }
 
@@ -131,27 +99,10 @@ public final class Demo {
         }
     }
 
-    private static URI usualNode() {
-        String port = System.getenv().getOrDefault("WINDLASS_HTTP_PORT", "8080");
-        return URI.create("http://127.0.0.1:" + port);
-    }
-
-    private static JsonObject get(NodeApi node, URI address, String path) throws IOException {
-        NodeApi.Response response;
-        try {
-            response = node.exchange("GET", path, NodeApi.JSON, Buffer.buffer());
-        } catch (IOException e) {
-            if (!(e.getCause() instanceof ConnectException)) {
-                throw e;
-            }
-            throw new IOException(
-                    "nothing listens at "
-                            + address
-                            + CommandNames.in("; start a node with scripts/run first"),
-                    e);
-        }
+    private static JsonObject get(NodeApi node, String path) throws IOException {
+        NodeApi.Response response = node.exchange("GET", path, NodeApi.JSON, Buffer.buffer());
         if (response.status() != 200) {
-            throw new IOException(address + path + " says " + response.body());
+            throw new IOException(node.address() + path + ": " + response.detail());
         }
         return response.json();
     }

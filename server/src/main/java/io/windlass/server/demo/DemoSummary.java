@@ -27,6 +27,20 @@ final class DemoSummary {
         out.printf(Locale.ROOT, "%-26s%.0f lines/s%n", "rate", result.rate());
     }
 
+    /** The result of a run for programs. */
+    static JsonObject json(DemoRun.Result result) {
+        VerdictCounts posted = result.posted();
+        return new JsonObject()
+                .put("accounts", result.accounts())
+                .put("accounts_refused", result.opened().refusals())
+                .put("lines", posted.all())
+                .put("accepted", posted.count(Verdict.Kind.ACCEPTED))
+                .put("replayed", posted.count(Verdict.Kind.REPLAYED))
+                .put("refused", posted.refusals())
+                .put("undelivered", posted.count(Verdict.Kind.UNDELIVERED))
+                .put("lines_per_s", Math.round(result.rate()));
+    }
+
     /** Prints the answer of {@code /v1/audit/trial-balance}. */
     void print(JsonObject trialBalance) {
         boolean balanced = trialBalance.getBoolean("balanced");

@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.windlass.server.imports.rows.UnclearFileException;
 import io.windlass.server.nodeapi.NodeApi;
+import io.windlass.server.progress.ProgressBar;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URLEncoder;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 
 /**
  * Opens the accounts that bookings name, and sends the bookings as transfers in the order of their
@@ -36,6 +38,7 @@ final class BookImport {
     private static final int DESCRIPTION_CHARS_MAX = 200;
 
     private final NodeApi node;
+    private final ProgressBar bar;
 
     /** The currency of each account that is known to exist. */
     private final Map<String, String> currencies = new HashMap<>();
@@ -47,12 +50,14 @@ final class BookImport {
     private long known;
     private long refused;
 
-    BookImport(NodeApi node) {
+    BookImport(NodeApi node, ProgressBar bar) {
+        this.bar = bar;
         this.node = node;
     }
 
     /** Imports and prints the counts; true if no transfer was refused. */
-    boolean run(List<ImportedTransfer> bookings, PrintStream out, PrintStream err)
+    boolean run(
+            List<ImportedTransfer> bookings, BiConsumer<JsonObject, String> out, PrintStream err)
             throws IOException {
         checkAmounts(bookings);
         refuseOwnJournal(bookings);
@@ -71,6 +76,7 @@ final class BookImport {
             String from = account(booking.from(), booking.currency());
             if (batch.size() == BATCH || (credited.contains(from) && customers.contains(from))) {
                 send(batch, err);
+                bar.show("import", booked + known + refused, sorted.size());
                 batch.clear();
                 credited.clear();
             }
@@ -80,7 +86,9 @@ final class BookImport {
                             booking, occurrences.merge(booking.content(), 1, Integer::sum), 0, 1));
         }
         send(batch, err);
-        out.println(
+        bar.show("import", sorted.size(), sorted.size());
+        out.accept(
+                JsonObject.of("booked", booked, "known", known, "refused", refused),
                 transfers(booked)
                         + " booked, "
                         + known

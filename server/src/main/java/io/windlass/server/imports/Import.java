@@ -1,61 +1,36 @@
 package io.windlass.server.imports;
 
-import io.vertx.core.Vertx;
+import io.windlass.server.cli.Subcommand;
+import io.windlass.server.cli.TargetOptions;
 import io.windlass.server.imports.places.BusinessImport;
 import io.windlass.server.nodeapi.NodeApi;
-import io.windlass.server.process.CommandNames;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
+import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * The program of {@code scripts/import}. Exit codes: 0 everything was imported, 1 some or all of it
- * was not, 2 invalid options.
- */
+/** {@code windlass import}. */
 @Command(
-        name = "scripts/import",
+        name = "import",
         description = {
             "Imports a file into a node; a second import of it changes nothing.",
             "Money: a journal of hledger or ledger, camt.053, OFX, MT940, or CSV as banks,",
             "PayPal, Stripe and Wise export it.",
-            "Businesses: CSV with a heading, GeoJSON, or a JSON object in each line."
-        },
-        mixinStandardHelpOptions = true)
-public final class Import implements Callable<Integer> {
-
-    private static final String USUAL_PORT = "8080";
+            "Businesses: CSV with a heading, GeoJSON, or a JSON object in each line.",
+            "The key needs write, and for money also read and operate."
+        })
+public final class Import extends Subcommand {
 
     @Parameters(paramLabel = "FILE")
     private Path file;
 
-    @Option(
-            names = "--target",
-            paramLabel = "host:port",
-            description = "the node (127.0.0.1:8080, or WINDLASS_HTTP_PORT)")
-    private String target =
-            "127.0.0.1:" + System.getenv().getOrDefault("WINDLASS_HTTP_PORT", USUAL_PORT);
-
-    @Option(
-            names = "--key",
-            paramLabel = "KEY",
-            description = "an API key: write, and for money also read and operate (WINDLASS_KEY)")
-    private String key = System.getenv().getOrDefault("WINDLASS_KEY", "");
-
-    @Option(
-            names = "--cacert",
-            paramLabel = "FILE",
-            description = "the PEM file that verifies a target with https://")
-    private Optional<Path> authority = Optional.empty();
+    @Mixin private TargetOptions target;
 
     @Option(
             names = "--encoding",
@@ -70,29 +45,13 @@ public final class Import implements Callable<Integer> {
 
     @Mixin private BankOptions bank;
 
-    private Import() {}
-
-    /** Runs the program and exits the process. */
-    public static void main(String[] arguments) {
-        CommandLine line = new CommandLine(new Import()).setCaseInsensitiveEnumValuesAllowed(true);
-        line.setCommandName(CommandNames.in(line.getCommandName()));
-        line.setExecutionExceptionHandler(
-                (problem, command, parsed) -> {
-                    Throwable cause =
-                            problem instanceof UncheckedIOException ? problem.getCause() : problem;
-                    if (!(cause instanceof IOException)) {
-                        throw problem;
-                    }
-                    System.err.println(line.getCommandName() + ": " + cause.getMessage());
-                    return 1;
-                });
-        System.exit(line.execute(arguments));
-    }
-
     @Override
-    public Integer call() throws IOException {
+    protected void run() throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IOException("there is no file " + file);
+        }
+        if (isDry && isJson()) {
+            throw usage("--dry-run prints for people: leave out --json");
         }
         Optional<Book> book = BookFile.read(file, encoding, bank);
         if (isDry) {
@@ -100,15 +59,17 @@ public final class Import implements Callable<Integer> {
                             () ->
                                     new IOException(
                                             "the file has businesses, and --dry-run is for money"))
-                    .print(System.out);
-            return 0;
+                    .print(terminal().out());
+            return;
         }
-        URI address = URI.create(target.contains("://") ? target : "http://" + target);
-        NodeApi node = new NodeApi(Vertx.vertx(), address, key, authority);
+        NodeApi node = target.connect(terminal());
+        PrintStream err = terminal().err();
         boolean isWhole =
                 book.isPresent()
-                        ? new BookImport(node).run(book.get().transfers(), System.out, System.err)
-                        : new BusinessImport().run(file, encoding, node);
-        return isWhole ? 0 : 1;
+                        ? new BookImport(node, bar()).run(book.get().transfers(), this::print, err)
+                        : new BusinessImport(err).run(file, encoding, node, this::print);
+        if (!isWhole) {
+            throw new IOException("the node refused a part of " + file + ", see above");
+        }
     }
 }

@@ -1,5 +1,5 @@
 /**
- * {@code scripts/import}: detects the kind of a file, and books journals and bank exports.
+ * {@code windlass import}: detects the kind of a file, and books journals and bank exports.
  *
  * <pre>
  *   BookFile -> Journal, JournalTransaction                  \

@@ -31,6 +31,7 @@ public final class NodeApi {
     private static final int UNAUTHENTICATED = 401;
     private static final int NOT_FOUND = 404;
 
+    private final Vertx vertx;
     private final HttpClient client;
     private final URI node;
     private final String key;
@@ -71,8 +72,18 @@ public final class NodeApi {
         }
         this.client =
                 vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));
+        this.vertx = vertx;
         this.node = node;
         this.key = key;
+    }
+
+    /** The Vert.x that runs the client. */
+    public Vertx vertx() {
+        return vertx;
+    }
+
+    public URI address() {
+        return node;
     }
 
     /** Sends a request; {@code type} is the media type of its body and of the answer. */
@@ -118,8 +129,12 @@ public final class NodeApi {
                     + cause.getMessage()
                     + "; name the node's authority with --cacert";
         }
-        boolean mayNeedTls =
-                !(cause instanceof ConnectException) && node.getScheme().equals("http");
+        if (cause instanceof ConnectException) {
+            return "nothing answers at "
+                    + place
+                    + "; start a node with windlass serve, or name one with --target";
+        }
+        boolean mayNeedTls = node.getScheme().equals("http");
         return "nothing answers at "
                 + place
                 + (mayNeedTls ? "; a node with TLS needs --target https://" + place : "");

@@ -1,2 +1,2 @@
-/** The HTTP client through which the import and the demo talk to a node. */
+/** The HTTP client through which the verbs of the command talk to a node. */
 package io.windlass.server.nodeapi;

@@ -6,10 +6,12 @@ import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.server.config.NodeConfig;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -70,12 +72,20 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
                 : Future.succeededFuture(new Unavailable(Reason.STARTING, "the node is starting"));
     }
 
+    /** The nodes that do not read {@code format}. */
+    private static List<String> below(Map<String, Integer> formats, int format) {
+        return formats.keySet().stream().filter(node -> formats.get(node) < format).toList();
+    }
+
     private Future<Answer> raise(int formatMax) {
         Map<String, Integer> others = peers.map(PeerNetwork::formats).orElse(Map.of());
         int format = others.values().stream().reduce(formatMax, Math::min);
         if (format == 0) {
             return Future.succeededFuture(
-                    new Unavailable(Reason.STARTING, "not all nodes have answered: " + others));
+                    new Unavailable(
+                            Reason.STARTING,
+                            "not all nodes have answered, start these: "
+                                    + String.join(", ", below(others, 1))));
         }
         int inUse = service.format().inUse();
         if (others.values().stream().anyMatch(readable -> readable < inUse)) {
@@ -83,13 +93,21 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
                     "the cluster writes format " + inUse + ", upgrade the nodes that read less: ";
             return Future.succeededFuture(new Unavailable(Reason.STARTING, detail + others));
         }
+        List<String> older = below(others, formatMax);
+        Document done =
+                out -> {
+                    out.number("format", format);
+                    if (!older.isEmpty()) {
+                        out.texts("held_back_by", older);
+                    }
+                };
         Promise<Answer> raised = Promise.promise();
         service.raise(
                 format,
                 isDone ->
                         raised.complete(
                                 isDone
-                                        ? Answer.done(out -> out.number("format", format))
+                                        ? Answer.done(done)
                                         : new Unavailable(
                                                 Reason.NO_LEADER,
                                                 "not all partitions have the new format yet:"

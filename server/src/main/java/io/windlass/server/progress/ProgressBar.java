@@ -25,7 +25,12 @@ public final class ProgressBar {
 
     /** Creates a bar that is shown only on a terminal. */
     public static ProgressBar onTerminal(PrintStream terminal) {
-        return new ProgressBar(terminal, Boolean.getBoolean(TERMINAL));
+        return new ProgressBar(terminal, hasTerminal());
+    }
+
+    /** Whether standard error is a terminal. */
+    public static boolean hasTerminal() {
+        return Boolean.getBoolean(TERMINAL);
     }
 
     /** Shows {@code done} out of {@code of}, capped at 100 %. */

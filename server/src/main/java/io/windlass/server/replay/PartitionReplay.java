@@ -1,11 +1,16 @@
 package io.windlass.server.replay;
 
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.windlass.kernel.partition.LogReplay;
 import io.windlass.kernel.partition.Redecision;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.server.cli.Subcommand;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.util.Locale;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.HexFormat;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.function.LongConsumer;
@@ -81,12 +86,7 @@ final class PartitionReplay implements Callable<PartitionReplay> {
 
     /** A key=value summary line, plus two lines for each of the first differing decisions. */
     String report() {
-        StringBuilder report = new StringBuilder(line());
-        if (options.diff()) {
-            Redecision redecision = replay.redecision();
-            report.append(" commands=").append(redecision.commands());
-            report.append(" different=").append(redecision.differences());
-        }
+        StringBuilder report = new StringBuilder(Subcommand.pairs(figures()));
         for (Redecision.Difference difference : replay.redecision().first()) {
             report.append("\n  ").append(difference.moment().position());
             report.append(" is ").append(difference.logged());
@@ -95,20 +95,43 @@ final class PartitionReplay implements Callable<PartitionReplay> {
         return report.toString();
     }
 
-    private String line() {
-        return String.format(
-                Locale.ROOT,
-                "partition=%d position=%s digest=%016x events=%d seconds=%.3f cpu_seconds=%.3f"
-                        + " events_per_s=%.0f snapshots=%d snapshots_different=%d",
-                replay.newest().partition(),
-                replay.newest().position(),
-                replay.digest(),
-                events,
-                seconds,
-                processorSeconds,
-                events / seconds,
-                compared,
-                wrong);
+    /** The content of {@link #report} for programs. */
+    JsonObject json() {
+        JsonArray differences = new JsonArray();
+        for (Redecision.Difference one : replay.redecision().first()) {
+            differences.add(
+                    JsonObject.of(
+                            "position",
+                            one.moment().position().toString(),
+                            "logged",
+                            one.logged().toString(),
+                            "now",
+                            one.now().toString()));
+        }
+        return options.diff() ? figures().put("differences", differences) : figures();
+    }
+
+    private JsonObject figures() {
+        JsonObject figures =
+                new JsonObject()
+                        .put("partition", replay.newest().partition())
+                        .put("position", replay.newest().position().toString())
+                        .put("digest", HexFormat.of().toHexDigits(replay.digest()))
+                        .put("events", events)
+                        .put("seconds", toMillisecond(seconds))
+                        .put("cpu_seconds", toMillisecond(processorSeconds))
+                        .put("events_per_s", Math.round(events / seconds))
+                        .put("snapshots", compared)
+                        .put("snapshots_different", wrong);
+        Redecision redecision = replay.redecision();
+        return options.diff()
+                ? figures.put("commands", redecision.commands())
+                        .put("different", redecision.differences())
+                : figures;
+    }
+
+    private static BigDecimal toMillisecond(double seconds) {
+        return BigDecimal.valueOf(seconds).setScale(3, RoundingMode.HALF_UP);
     }
 
     private void compare(Moment newest, long digest) {

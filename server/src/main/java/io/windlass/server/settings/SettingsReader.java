@@ -6,15 +6,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /**
  * Gathers settings: file, then environment, then {@code --set}. Relative paths in variables and
  * arguments resolve against the directory in which the start script was called; those in a file
- * resolve against the working directory.
+ * resolve against the directory of the installation. {@code KEY.file} names a file with the value
+ * of {@code KEY}.
  */
 public final class SettingsReader {
     private static final String OWN = "WINDLASS_";
@@ -33,14 +37,25 @@ public final class SettingsReader {
                             + "|PORT_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)=.*"
                             + "|WINDLASS_(\\w+_)?PORT=(tcp|udp|sctp)://.*");
 
+    /** Variables of the verbs that call a node. */
+    private static final Set<String> OF_CLIENTS =
+            Set.of("WINDLASS_TARGET", "WINDLASS_KEY", "WINDLASS_KEY_FILE", "WINDLASS_CACERT");
+
+    private static final String FILE_KEY = ".file";
+    private static final String FILE_VARIABLE = "_FILE";
     private static final String FILE = "--settings";
     private static final Path USUAL_FILE = Path.of("conf", "windlass.yaml");
 
     /** The system property with the directory in which the start script was called. */
     private static final String CALLER = "windlass.caller";
 
+    /** The system property with the directory of the installation, unless the JVM runs in it. */
+    private static final String HOME = "windlass.home";
+
     private final Map<Setting, String> values = new EnumMap<>(Setting.class);
+    private final Map<Setting, Path> valueFiles = new EnumMap<>(Setting.class);
     private final Path caller;
+    private final Path home = Path.of(System.getProperty(HOME, ""));
 
     /** Resolves relative paths against the working directory. */
     public SettingsReader() {
@@ -72,6 +87,25 @@ public final class SettingsReader {
         return reader.environment(variables).arguments(others).settings();
     }
 
+    /**
+     * The settings that a node would have, for a verb beside it. Variables that are no settings are
+     * left to the node to refuse.
+     */
+    public static Settings ofVerb(
+            Optional<Path> file, Map<String, String> variables, Map<String, String> assignments) {
+        SettingsReader reader = new SettingsReader();
+        file.or(
+                        () ->
+                                Optional.of(reader.home.resolve(USUAL_FILE))
+                                        .filter(path -> !Files.notExists(path)))
+                .ifPresent(reader::file);
+        Map<String, String> known = new HashMap<>(variables);
+        known.keySet().removeIf(variable -> keyOf(variable).isEmpty());
+        reader.environment(known);
+        assignments.forEach((key, value) -> reader.set(key, value, reader.caller, "--set"));
+        return reader.settings();
+    }
+
     /** Reads the values of a YAML file. */
     public SettingsReader file(Path file) {
         try {
@@ -91,18 +125,33 @@ public final class SettingsReader {
         variables.forEach(
                 (variable, value) -> {
                     if (isSetting(variable, value)) {
-                        Setting setting =
-                                Setting.ofVariable(variable)
-                                        .orElseThrow(() -> unknown("variable " + variable));
-                        values.put(setting, located(setting, value));
+                        String key =
+                                keyOf(variable).orElseThrow(() -> unknown("variable " + variable));
+                        if (variables.containsKey(variable + FILE_VARIABLE)) {
+                            throw new SettingsException(
+                                    "set "
+                                            + variable
+                                            + " or "
+                                            + variable
+                                            + FILE_VARIABLE
+                                            + ", not both");
+                        }
+                        set(key, value, caller, variable);
                     }
                 });
         return this;
     }
 
+    private static Optional<String> keyOf(String variable) {
+        String plain = variable.replaceFirst(FILE_VARIABLE + "$", "");
+        return Setting.ofVariable(plain)
+                .map(setting -> setting.key() + (plain.equals(variable) ? "" : FILE_KEY));
+    }
+
     private static boolean isSetting(String variable, String value) {
         return variable.startsWith(OWN)
                 && !variable.startsWith(CLUSTER)
+                && !OF_CLIENTS.contains(variable)
                 && !OF_KUBERNETES.matcher(variable + "=" + value).matches();
     }
 
@@ -117,28 +166,39 @@ public final class SettingsReader {
                                 + arguments.get(i)
                                 + ": use --settings FILE first, then --set key=value");
             }
-            Setting setting = setting(assignment.substring(0, equals), "--set");
-            values.put(setting, located(setting, assignment.substring(equals + 1)));
+            set(assignment.substring(0, equals), assignment.substring(equals + 1), caller, "--set");
         }
         return this;
     }
 
-    private String located(Setting setting, String value) {
-        return setting.isPath() && !value.isEmpty() && !value.contains("://")
-                ? caller.resolve(value).toString()
-                : value;
+    /** Sets a value or names its file; relative paths begin at {@code base}. */
+    private void set(String key, String value, Path base, String where) {
+        boolean isFile = key.endsWith(FILE_KEY);
+        String plain = isFile ? key.substring(0, key.length() - FILE_KEY.length()) : key;
+        Setting setting =
+                Setting.ofKey(plain).orElseThrow(() -> unknown("key " + key + " in " + where));
+        if (isFile) {
+            valueFiles.put(setting, base.resolve(value));
+            return;
+        }
+        boolean isPath = setting.isPath() && !value.isEmpty() && !value.contains("://");
+        valueFiles.remove(setting);
+        values.put(setting, isPath ? base.resolve(value).toString() : value);
     }
 
-    /** The settings from all sources. */
+    /** The settings from all sources; reads the files of values that nothing has overridden. */
     public Settings settings() {
+        valueFiles.forEach(
+                (setting, file) ->
+                        values.put(setting, ValueFile.read(setting.key() + FILE_KEY, file)));
         return new Settings(values);
     }
 
     private void take(String path, JsonNode node, Path file) {
         if (node.isValueNode() && !node.isNull()) {
-            values.put(setting(path, file.toString()), node.asText());
+            set(path, node.asText(), home, file.toString());
         } else if (node.isArray()) {
-            values.put(setting(path, file.toString()), list(path, node, file));
+            set(path, list(path, node, file), home, file.toString());
         }
         for (Map.Entry<String, JsonNode> member : node.properties()) {
             String key = path.isEmpty() ? member.getKey() : path + "." + member.getKey();
@@ -157,10 +217,6 @@ public final class SettingsReader {
             values.add(value.asText());
         }
         return values.toString();
-    }
-
-    private static Setting setting(String key, String where) {
-        return Setting.ofKey(key).orElseThrow(() -> unknown("key " + key + " in " + where));
     }
 
     private static SettingsException unknown(String what) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.edge.access.KeySecret;
+import io.windlass.server.Verbs;
+import io.windlass.server.cli.Terminal;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import java.io.ByteArrayOutputStream;
@@ -13,8 +15,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,15 +122,15 @@ class DemoIT {
         Path file = Files.writeString(directory.resolve("a.csv"), "a,b,1.00,USD,1\n");
         assertEquals(1, demo(file.toString(), "--target", "127.0.0.1:1"));
         String text = err.toString(StandardCharsets.UTF_8);
-        assertTrue(text.contains("start a node with scripts/run first"), text);
+        assertTrue(text.contains("start a node with windlass serve"), text);
         assertEquals(2, demo("--nonsense"));
-        assertEquals(2, demo());
     }
 
     private int demo(String... arguments) {
         out.reset();
-        Demo demo = new Demo(new PrintStream(out, true), new PrintStream(err, true));
-        return demo.run(List.of(arguments));
+        Terminal terminal =
+                new Terminal(new PrintStream(out, true), new PrintStream(err, true), Map.of());
+        return Verbs.run(terminal, Stream.concat(Stream.of("demo"), Stream.of(arguments)).toList());
     }
 
     private String output() {

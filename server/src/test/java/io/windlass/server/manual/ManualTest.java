@@ -77,7 +77,7 @@ class ManualTest {
 
     /** A fixed pause is too long on a fast machine and too short on a slow one. */
     @Test
-    void aPageWaitsWithScriptsAwaitAndNeverSleeps() throws IOException {
+    void aPageWaitsWithAwaitAndNeverSleeps() throws IOException {
         for (Path page : ManualPages.all()) {
             for (Session.Step step : Session.of(Files.readString(page))) {
                 assertFalse(SLEEP.matcher(step.command()).find(), () -> page + ": " + step);

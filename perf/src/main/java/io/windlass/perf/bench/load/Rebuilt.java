@@ -1,6 +1,6 @@
 package io.windlass.perf.bench.load;
 
-import io.windlass.server.replay.ReplayMain;
+import io.windlass.server.Verbs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,8 +18,8 @@ public record Rebuilt(Map<String, String> values) {
 
     public static Rebuilt of(Path data) {
         List<String> options = OwnProcess.options("jvm-replay.options");
-        List<String> arguments = List.of("--data", data.toString());
-        List<String> command = OwnProcess.command(options, ReplayMain.class.getName(), arguments);
+        List<String> arguments = List.of("replay", "--data", data.toString());
+        List<String> command = OwnProcess.command(options, Verbs.class.getName(), arguments);
         try {
             Process process =
                     new ProcessBuilder(command)

@@ -1,13 +1,16 @@
 package io.windlass.server.imports.places;
 
+import io.vertx.core.json.JsonObject;
 import io.windlass.base.csv.CsvFile;
 import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /** Adds the businesses of a file to a node. */
@@ -17,9 +20,15 @@ public final class BusinessImport {
             Pattern.compile("(?i)\"(lat[a-z]*|y|breite[a-z]*|geometry|coordinates|features)\"");
     private static final int TROUBLES_MAX = 20;
 
+    private final PrintStream err;
     private final List<Item> waiting = new ArrayList<>();
     private long taken;
     private long refused;
+
+    /** Refusals are named on {@code err}. */
+    public BusinessImport(PrintStream err) {
+        this.err = err;
+    }
 
     /** Whether JSON text names coordinates. */
     public static boolean hasPlaces(String json) {
@@ -50,11 +59,15 @@ public final class BusinessImport {
     }
 
     /** Imports a file and prints the counts; true if no business was refused. */
-    public boolean run(Path file, Optional<Charset> encoding, NodeApi node) throws IOException {
+    public boolean run(
+            Path file, Optional<Charset> encoding, NodeApi node, BiConsumer<JsonObject, String> out)
+            throws IOException {
         BusinessUpload delivery = new BusinessUpload(node);
         BusinessFile.read(file, encoding, item -> take(item, delivery));
         deliver(delivery);
-        System.out.println(taken + " businesses taken, " + refused + " refused");
+        out.accept(
+                JsonObject.of("taken", taken, "refused", refused),
+                taken + " businesses taken, " + refused + " refused");
         return refused == 0;
     }
 
@@ -87,9 +100,9 @@ public final class BusinessImport {
     private void refuse(String where, String trouble) {
         refused++;
         if (refused <= TROUBLES_MAX) {
-            System.err.println(where + ": " + trouble);
+            err.println(where + ": " + trouble);
         } else if (refused == TROUBLES_MAX + 1) {
-            System.err.println("further errors are only counted");
+            err.println("further errors are only counted");
         }
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Adds the businesses of a file to a node: {@code scripts/import}.
+ * Adds the businesses of a file to a node: {@code windlass import}.
  *
  * <pre>
  *   BusinessFile   CSV, GeoJSON or a JSON object in each line ---> Item: a business, or the trouble

@@ -32,20 +32,20 @@ public record BackupProcess(int exit, String output, String errors) {
 
     /** Runs {@code scripts/replay} in the same way. */
     public static BackupProcess replay(String... arguments) throws Exception {
-        return run("io.windlass.server.replay.ReplayMain", List.of(), arguments);
+        return run("replay", List.of(), arguments);
     }
 
     public static BackupProcess run(List<String> before, String... arguments) throws Exception {
-        return run("io.windlass.server.backup.Backup", before, arguments);
+        return run("backup", before, arguments);
     }
 
-    private static BackupProcess run(String main, List<String> before, String... arguments)
+    private static BackupProcess run(String verb, List<String> before, String... arguments)
             throws Exception {
         List<String> command = new ArrayList<>(before);
         command.addAll(ShortLived.jdk("java", List.of("@" + Project.jvmOptions())));
         command.addAll(Program.options());
         command.add("-Dlogback.configurationFile=conf/logging.xml");
-        command.add(main);
+        command.addAll(List.of("io.windlass.server.Verbs", verb));
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).directory(Project.root().toFile()).start();
         // Both are a few lines, so neither pipe fills up.

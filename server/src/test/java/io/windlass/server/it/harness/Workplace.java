@@ -27,7 +27,7 @@ public final class Workplace implements AutoCloseable {
     /** Ports of a mail server, an exporter, Prometheus and Alertmanager. */
     private static final List<String> MONITORING = List.of("2525", "9110", "9190", "9193");
 
-    private static final String RUN = "scripts/run";
+    private static final String RUN = "windlass serve";
     private static final List<String> FOLDERS = List.of("conf", "scripts", "server");
     private static final int NODES = 3;
     private static final int FIRST_NODE = 8081;
@@ -36,6 +36,7 @@ public final class Workplace implements AutoCloseable {
 
     private final Path project;
     private final Path data;
+    private final Path bin;
     private final Cluster cluster;
     private final Map<String, String> ports = new HashMap<>();
     private final Shell shell;
@@ -58,6 +59,9 @@ public final class Workplace implements AutoCloseable {
         for (int i = 0; i < NODES; i++) {
             ports.put(Integer.toString(FIRST_NODE + i), Integer.toString(cluster.base() + i));
         }
+        this.bin = Files.createDirectory(directory.resolve("bin"));
+        Files.createSymbolicLink(
+                bin.resolve("windlass"), Project.root().resolve("scripts/windlass"));
         for (String folder : FOLDERS) {
             Files.createSymbolicLink(project.resolve(folder), Project.root().resolve(folder));
         }
@@ -86,7 +90,8 @@ public final class Workplace implements AutoCloseable {
             node.orElseThrow().kill();
             return "";
         }
-        if (command.startsWith(RUN) && !command.contains("--new-key")) {
+        if ((command.startsWith(RUN) || command.startsWith("scripts/run"))
+                && !command.contains("--new-key")) {
             return start(command);
         }
         if (command.endsWith(" &")) {
@@ -114,6 +119,7 @@ public final class Workplace implements AutoCloseable {
             cluster.close();
         }
         cluster.releasePorts();
+        Files.delete(bin.resolve("windlass"));
         for (String folder : FOLDERS) {
             Files.delete(project.resolve(folder));
         }
@@ -131,7 +137,10 @@ public final class Workplace implements AutoCloseable {
     private void environment(Map<String, String> variables) {
         cluster.environment(variables);
         String java = Path.of(System.getProperty("java.home"), "bin").toString();
-        variables.merge("PATH", java, (path, own) -> own + File.pathSeparator + path);
+        variables.merge(
+                "PATH",
+                java,
+                (path, own) -> String.join(File.pathSeparator, bin.toString(), own, path));
         variables.put("BUILT_TARGET", Program.target());
         variables.put("WINDLASS_DATA_DIR", data.toString());
         variables.put("WINDLASS_HTTP_PORT", ports.get(HTTP));

@@ -23,7 +23,7 @@ class BackupRefusedIT {
     void whatCannotBeBackedUpIsRefusedWithAWord() throws Exception {
         Path data = place.resolve("data");
         Path target = place.resolve("backup");
-        BackupProcess.run(List.of(), "--data", "x").refused(2, "usage: scripts/backup --to DIR");
+        BackupProcess.run(List.of(), "--data", "x").refused(2, "usage: windlass backup --to DIR");
         BackupProcess.copy(place.resolve("none"), target).refused(2, "is no data directory");
         try (RunningServer server = Launch.on(data).startReady()) {
             BackupProcess.copy(data, Files.createDirectory(place.resolve("there")))

@@ -5,63 +5,48 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.LogReplay;
 import io.windlass.kernel.snapshot.SnapshotDigests;
+import io.windlass.server.cli.DataOptions;
+import io.windlass.server.cli.ExitCode;
+import io.windlass.server.cli.Subcommand;
+import io.windlass.server.cli.VerbFailure;
 import io.windlass.server.config.PartitionFiles;
 import io.windlass.server.progress.ProgressBar;
 import io.windlass.server.systems.ReplayedFeatures;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
-/**
- * {@code scripts/replay}. Exits with 0 on success, 1 if the log cannot be read, 2 for wrong
- * arguments, and 3 if something differs.
- */
-public final class ReplayMain {
-    private static final int FAILED = 1;
-    private static final int WRONG = 2;
-    private static final int DIFFERENT = 3;
+/** {@code windlass replay}. */
+@Command(
+        name = "replay",
+        description = {
+            "Rebuilds the state of a node from its log alone, and compares it with the snapshots.",
+            "Changes nothing. Exits with 1 if the log is damaged, and with 3 if something differs."
+        })
+public final class ReplayCommand extends Subcommand {
+    @Mixin private ReplayOptions options;
+    @Mixin private DataOptions data;
 
-    private final ReplayOptions options;
-    private final FileView disk;
-    private final PrintStream out;
-    private final ProgressBar bar = ProgressBar.onTerminal(System.err);
+    private FileView disk;
+    private ProgressBar bar;
     private boolean isDifferent;
     private long entries;
     private long entriesRead;
 
-    private ReplayMain(ReplayOptions options, PrintStream out) {
-        this.options = options;
-        this.disk = new FileView(options.data().toAbsolutePath().normalize());
-        this.out = out;
-    }
-
-    /** Replays a data directory. */
-    public static void main(String[] arguments) {
-        Optional<ReplayOptions> options = ReplayOptions.of(List.of(arguments));
-        if (options.isEmpty()) {
-            end(WRONG, ReplayOptions.USAGE);
-            return;
+    @Override
+    protected void run() throws IOException {
+        if (!options.hasOneMode()) {
+            throw usage("usage: only one of --verify, --diff and --to");
         }
-        PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
-        try {
-            ReplayMain replay = new ReplayMain(options.get(), out);
-            replay.run();
-            out.flush();
-            if (replay.isDifferent) {
-                end(DIFFERENT, "what is replayed differs, see above");
-            }
-        } catch (IOException e) {
-            out.flush();
-            end(FAILED, e.getMessage());
+        if (isJson() && options.to().isPresent()) {
+            throw usage("--to writes CSV: leave out --json");
         }
-    }
-
-    private void run() throws IOException {
+        disk = new FileView(data.directory(terminal()));
+        bar = bar();
         SortedMap<Integer, List<Feature<?>>> partitions = ReplayedFeatures.of(disk);
         if (partitions.isEmpty()) {
             throw new IOException(
@@ -79,21 +64,27 @@ public final class ReplayMain {
         for (Map.Entry<Integer, List<Feature<?>>> partition : partitions.entrySet()) {
             replays.add(replay(PartitionFiles.log(partition.getKey()), partition.getValue()));
         }
-        PrintStream told = options.to().isPresent() ? System.err : out;
         for (PartitionReplay replay : Together.run(replays)) {
             isDifferent |= replay.isDifferent();
-            told.println(replay.report());
+            if (options.to().isPresent()) {
+                terminal().err().println(replay.report());
+            } else {
+                print(replay.json(), replay.report());
+            }
         }
         if (options.to().isPresent()) {
             List<LogReplay> rows = replays.stream().map(PartitionReplay::rows).toList();
-            PastBalances.write(money, rows, options.tenant(), out);
+            PastBalances.write(money, rows, options.tenant(), terminal().out());
+        }
+        if (isDifferent) {
+            throw new VerbFailure(ExitCode.UNSOUND, "what is replayed differs, see above");
         }
     }
 
     private void verify(Iterable<Integer> partitions) throws IOException {
         boolean isSound = true;
         for (int partition : partitions) {
-            isSound &= new LogCheck(disk, PartitionFiles.log(partition), bar, out).run();
+            isSound &= new LogCheck(disk, PartitionFiles.log(partition), bar, this::print).run();
         }
         if (!isSound) {
             throw new IOException("the log is damaged, see above");
@@ -112,11 +103,5 @@ public final class ReplayMain {
     private synchronized void show(long more) {
         entriesRead += more;
         bar.show("replay", entriesRead, entries);
-    }
-
-    private static void end(int code, String lastLine) {
-        System.err.println("windlass: " + lastLine);
-        System.err.flush();
-        System.exit(code);
     }
 }

@@ -1,0 +1,51 @@
+# shellcheck shell=bash
+# Starts the verbs of the command, for an installation (bin/windlass) and for a checkout
+# (scripts/windlass). Source this file, do not run it.
+
+launch_directory=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
+
+# launch_if_no_java ARGUMENT...: runs the verb if it needs no JVM.
+launch_if_no_java() {
+    [[ ${1:-} != await ]] || exec "$launch_directory/await" "${@:2}"
+    [[ $* != "help await" ]] || exec "$launch_directory/await" --help
+}
+
+# is_serve ARGUMENT...: whether the arguments are for a node, or for its help.
+is_serve() { [[ ${1:-serve} =~ ^(serve|--settings|--set|--new-key)$ ]]; }
+
+# asks_for_text ARGUMENT...: whether help or the version is wanted.
+asks_for_text() {
+    local argument
+    for argument; do [[ ! $argument =~ ^(--help|-h|--version|-V)$ ]] || return 0; done
+    return 1
+}
+
+# launch JAVA MAJOR ROOT CLASS_PATH ARCHIVE ARGUMENT...: becomes the JVM of a verb. The class path and
+# the archive of classes are relative to ROOT, which has the directory conf.
+launch() {
+    local java=$1 major=$2 root=$3 class_path=$4 archive=$5 caller=$PWD
+    shift 5
+    local options=("@$root/conf/jvm-$((major < 24 ? 17 : 25)).options"
+        -Dlogback.configurationFile="$root/conf/logging.xml")
+    [[ ! -t 2 ]] || options+=(-Dwindlass.terminal=true)
+    # A JVM reads any file name, also where no locale is set.
+    export LC_ALL=C.UTF-8
+    # Data and backups are for their owner alone.
+    [[ ${1:-} == demo ]] || umask 077
+
+    if is_serve "$@"; then
+        [[ ${1:-} != serve ]] || shift
+        if ! asks_for_text "$@"; then
+            cd "$root" || exit
+            # JDK 25 calls it an error that the archive does not know --add-opens, and uses it all the same.
+            [[ ! -e $archive ]] || options+=(-XX:SharedArchiveFile="$archive" -Xlog:cds=off)
+            exec "$java" "${options[@]}" @conf/jvm-node.options -Dwindlass.caller="$caller" \
+                -cp "$class_path" io.windlass.server.Main "$@"
+        fi
+        set -- serve "$@"
+    fi
+    [[ $1 != replay ]] || options+=("@$root/conf/jvm-replay.options")
+    [[ ! $1 =~ ^(status|keys|help|completion|-.*)$ ]] || options+=("@$root/conf/jvm-brief.options")
+    exec "$java" "${options[@]}" -Dwindlass.home="$root" -cp "$root/${class_path//:/":$root/"}" \
+        io.windlass.server.Verbs "$@"
+}
