@@ -32,7 +32,9 @@ public record NameAccounts(int tenant, ByteBuffer handles)
 
     @Override
     public void write(Sink sink) {
-        sink.u32(tenant).u32(handles.capacity()).raw(handles.array());
+        byte[] bytes = new byte[handles.capacity()];
+        handles.get(0, bytes);
+        sink.u32(tenant).u32(bytes.length).raw(bytes);
     }
 
     @Override
