@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.wire.Sink;
+import io.windlass.features.payment.api.ListStuck;
 import io.windlass.features.payment.rules.ModeCommand;
+import io.windlass.features.payment.rules.StripeCommand;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Psp;
+import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.StripeNews;
+import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Records;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
@@ -195,5 +201,46 @@ class ArchivedPaymentsTest {
         CRC32 sum = new CRC32();
         sum.update(sink.toBytes());
         assertEquals(558_430_084L, sum.getValue());
+    }
+
+    /** Each attempt reads all rows of the earlier ones again, on the loop of the wallet. */
+    @Test
+    void thePaymentsOfStuckRefundsAreFetchedTogether() {
+        Shop shop = new Shop(Shop.newFeature(Shop.STRIPE, Optional.empty(), 0));
+        for (int i = 0; i < 20; i++) {
+            refundInVain(shop, "s-" + i);
+        }
+        rest(shop);
+        assertEquals(0, shop.committed().payments.count());
+
+        int[] attempts = {0};
+        shop.node.payments.read(
+                () -> {
+                    attempts[0]++;
+                    return new ListStuck(0).ask(shop.committed(), shop.node.committedMoment());
+                });
+
+        assertTrue(attempts[0] <= 4, attempts[0] + " attempts");
+        assertHas(shop.call("GET /v1/payments/stuck"), "'payment_id':'s-0'", "'payment_id':'s-19'");
+    }
+
+    /** Sells at Stripe, and asks for a refund until the node gives up. All have this id. */
+    private static void refundInVain(Shop shop, String id) {
+        shop.open(id, id);
+        StripeNews open = new StripeNews("cs_" + id, "http://a", "", false, false, false);
+        StripeNews paid = new StripeNews("cs_" + id, "", "pi_" + id, true, false, true);
+        int first = shop.committed().sessions.find(Shop.id(id)).orElseThrow().retry().attempts();
+        shop.submit(new StripeCommand.NoteSession(Shop.id(id), first, true, false, open, ""));
+        shop.submit(
+                new StripeCommand.NoteSession(
+                        Shop.id(id), StripeCommand.MESSAGE, true, false, paid, ""));
+        shop.refund(id, id, id, "10.00");
+        Refund.Id refund = new Refund.Id(0, id);
+        Supplier<Retry> retry = () -> shop.committed().refunding.find(refund).orElseThrow().retry();
+        while (!retry.get().isOver()) {
+            shop.submit(
+                    new StripeCommand.NoteRefund(
+                            refund, retry.get().attempts(), false, "status 400", false));
+        }
     }
 }

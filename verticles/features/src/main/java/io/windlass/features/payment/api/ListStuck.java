@@ -13,6 +13,7 @@ import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
@@ -150,25 +151,27 @@ public record ListStuck(@Tenant int tenant) implements Question<Payments> {
                 committed.refundingByTime.between(Retry.NEVER, Retry.NEVER, ALL_MAX).stream()
                         .filter(one -> one.id().tenant() == tenant)
                         .map(one -> committed.refunds.find(one.id()).orElseThrow());
+        // The payment of a stuck refund may be archived.
+        RecordArchive archive = committed.archive();
         Stream<Refund> owed =
-                committed.books.unreturned.between(tenant, tenant, ALL_MAX).stream()
-                        .map(one -> committed.refunds.find(one.id()).orElseThrow())
-                        .filter(
+                archive
+                        .readEach(
+                                committed.books.unreturned.between(tenant, tenant, ALL_MAX),
                                 one ->
                                         committed
-                                                        .books
-                                                        .standing(
-                                                                committed
-                                                                        .payments
-                                                                        .find(one.payment())
-                                                                        .orElseThrow())
-                                                        .unallocated()
-                                                > 0);
-        return Stream.concat(givenUp, owed)
-                .limit(COUNT_MAX)
-                .map(one -> one.shown(committed))
-                .map(StuckRefund::of)
-                .toList();
+                                                .refunds
+                                                .find(one.id())
+                                                .filter(refund -> isOwed(committed, refund)))
+                        .stream()
+                        .flatMap(Optional::stream);
+        return archive.readEach(
+                Stream.concat(givenUp, owed).limit(COUNT_MAX).toList(),
+                one -> StuckRefund.of(one.shown(committed)));
+    }
+
+    private static boolean isOwed(Payments committed, Refund refund) {
+        Payment payment = committed.payments.find(refund.payment()).orElseThrow();
+        return committed.books.standing(payment).unallocated() > 0;
     }
 
     private List<StuckPayout> payouts(Payments committed, Moment now) {
