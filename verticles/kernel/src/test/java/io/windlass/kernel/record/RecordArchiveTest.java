@@ -1,6 +1,7 @@
 package io.windlass.kernel.record;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.wire.Sink;
@@ -66,7 +67,8 @@ class RecordArchiveTest {
     }
 
     /** Its decision reads nothing, so only the rehearsal finds the row that it changes. */
-    private record Add(int id, long more) implements Command<Counts>, Event<Counts> {
+    private record Add(int id, long more, boolean replaces)
+            implements Command<Counts>, Event<Counts> {
         @Override
         public int type() {
             return 1;
@@ -82,7 +84,8 @@ class RecordArchiveTest {
 
         @Override
         public void evolve(Counts state, Moment moment) {
-            state.rows.put(new Count(id, state.rows.find(id).map(Count::total).orElse(0L) + more));
+            long before = replaces ? 0 : state.rows.find(id).map(Count::total).orElse(0L);
+            state.rows.put(new Count(id, before + more));
         }
 
         @Override
@@ -118,7 +121,7 @@ class RecordArchiveTest {
     }
 
     private void add(int id, long more) {
-        submit(new Add(id, more));
+        submit(new Add(id, more, false));
         model.merge(id, new Count(id, more), (old, any) -> new Count(id, old.total + more));
     }
 
@@ -175,6 +178,22 @@ class RecordArchiveTest {
                 read(() -> committed.byTotal.descending(group, bound, limit)).stream()
                         .sorted(byId)
                         .toList());
+    }
+
+    /** Otherwise the other rows of its bundle would be lost, and its sums counted twice. */
+    @Test
+    void anEventThatReplacesARowWithoutReadingItBringsItsBundleBack() {
+        for (int id = 0; id < 2 * KEPT; id++) {
+            add(id, id);
+        }
+        archive();
+        aged.age();
+        assertFalse(committed.rows.isInMemory(0));
+        long before = sequence;
+
+        submit(new Add(0, 5, true));
+
+        assertEquals(before + 2, sequence);
     }
 
     @Test
