@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.LongConsumer;
 
 /** The API of Alertmanager, version 2. */
 public final class AlertManagerApi {
@@ -77,12 +78,12 @@ public final class AlertManagerApi {
 
     /** The firing alerts that pass the filters of a request. */
     private static List<Alert> selected(AlertRequest query, AlertState board, Muting muting) {
-        List<Matcher> filter = new ArrayList<>();
-        query.all("filter").forEach(text -> filter.addAll(Conditions.parse(text)));
+        List<Matcher> filter = Conditions.of(Map.of(), query.all("filter"));
+        LongConsumer memory = Matchers.limit();
         List<Matcher> wanted =
                 query.all("receiver").stream()
                         .filter(text -> !text.isEmpty())
-                        .map(text -> Matcher.of("name", Matcher.Kind.MATCHES, text))
+                        .map(text -> Matcher.of("name", Matcher.Kind.MATCHES, text, memory))
                         .toList();
         List<Alert> selected = new ArrayList<>();
         for (Alert alert : board.alerts.values()) {
@@ -224,8 +225,7 @@ public final class AlertManagerApi {
     }
 
     public AlertResponse silences(AlertRequest query) {
-        List<Matcher> filter = new ArrayList<>();
-        query.all("filter").forEach(text -> filter.addAll(Conditions.parse(text)));
+        List<Matcher> filter = Conditions.of(Map.of(), query.all("filter"));
         return AlertResponse.ok(
                 board(query).silences.values().stream()
                         .filter(silence -> isMeant(silence, filter))

@@ -6,6 +6,7 @@ import io.windlass.metrics.promql.QueryException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /** Conditions on labels as routes and inhibitions write them. */
 final class Conditions {
@@ -24,14 +25,15 @@ final class Conditions {
             match.forEach((name, value) -> all.add(Matcher.of(name, Matcher.Kind.EQUAL, value)));
         }
         if (matchers != null) {
-            matchers.forEach(text -> all.addAll(parse(text)));
+            LongConsumer memory = Matchers.limit();
+            matchers.forEach(text -> all.addAll(parse(text, memory)));
         }
         return all;
     }
 
-    static List<Matcher> parse(String text) {
+    private static List<Matcher> parse(String text, LongConsumer memory) {
         try {
-            return Matchers.parse(text);
+            return Matchers.parse(text, memory);
         } catch (QueryException malformed) {
             throw AlertingException.invalid("bad matcher " + text + ": " + malformed.getMessage());
         }

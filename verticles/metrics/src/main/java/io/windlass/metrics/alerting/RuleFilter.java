@@ -22,7 +22,7 @@ final class RuleFilter {
     RuleFilter(AlertRequest request) {
         this.request = request;
         this.type = request.all("type").stream().findFirst().orElse("");
-        this.selectors = request.all("match[]").stream().map(Selectors::parse).toList();
+        this.selectors = Selectors.parseAll(request.all("match[]"), bytes -> {});
         if (!List.of("", "alert", "record").contains(type)) {
             throw QueryException.badData("invalid parameter \"type\": use alert or record");
         }

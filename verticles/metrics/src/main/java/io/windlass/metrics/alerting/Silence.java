@@ -2,11 +2,13 @@ package io.windlass.metrics.alerting;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.windlass.metrics.promql.Matcher;
+import io.windlass.metrics.promql.Matchers;
 import io.windlass.metrics.promql.QueryException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** Mutes matching alerts for a period; has an owner and a reason. */
 record Silence(
@@ -35,10 +37,10 @@ record Silence(
             isEqual = isEqual == null || isEqual;
         }
 
-        Matcher matcher() {
+        Matcher matcher(LongConsumer memory) {
             Matcher.Kind plain = isEqual ? Matcher.Kind.EQUAL : Matcher.Kind.NOT_EQUAL;
             Matcher.Kind regular = isEqual ? Matcher.Kind.MATCHES : Matcher.Kind.NOT_MATCHES;
-            return Matcher.of(name, isRegex ? regular : plain, value);
+            return Matcher.of(name, isRegex ? regular : plain, value, memory);
         }
     }
 
@@ -57,7 +59,8 @@ record Silence(
             throw AlertingException.invalid("a silence needs matchers with name and value");
         }
         try {
-            if (wish.conditions().stream().allMatch(matcher -> matcher.matches(""))) {
+            if (wish.conditions(Matchers.limit()).stream()
+                    .allMatch(matcher -> matcher.matches(""))) {
                 throw AlertingException.invalid(
                         "at least one matcher must not match the empty string");
             }
@@ -89,7 +92,11 @@ record Silence(
     }
 
     List<Matcher> conditions() {
-        return matchers.stream().map(Condition::matcher).toList();
+        return conditions(bytes -> {});
+    }
+
+    private List<Matcher> conditions(LongConsumer memory) {
+        return matchers.stream().map(one -> one.matcher(memory)).toList();
     }
 
     /** A copy that expires at {@code now}. */

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /** The query endpoints of the Prometheus API. Used by workers. */
@@ -203,7 +204,7 @@ public final class QueryApi {
         long from = parameters.time("start").orElse(Long.MIN_VALUE);
         long to = parameters.time("end").orElse(Long.MAX_VALUE);
         Optional<SampleStore> store = stores.find(asked.tenant());
-        for (List<Matcher> matchers : selectors(parameters)) {
+        for (List<Matcher> matchers : selectors(parameters, budget::takeBytes)) {
             budget.checkTime();
             if (store.isPresent()) {
                 store.get().labels(matchers, from, to, budget, reader);
@@ -211,9 +212,9 @@ public final class QueryApi {
         }
     }
 
-    static List<List<Matcher>> selectors(Parameters parameters) {
+    static List<List<Matcher>> selectors(Parameters parameters, LongConsumer memory) {
         List<String> all = parameters.all(MATCH);
-        return all.isEmpty() ? List.of(List.of()) : all.stream().map(Selectors::parse).toList();
+        return all.isEmpty() ? List.of(List.of()) : Selectors.parseAll(all, memory);
     }
 
     ApiAnswer metadata(ApiRequest asked) throws IOException {

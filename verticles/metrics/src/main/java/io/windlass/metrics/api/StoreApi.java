@@ -111,7 +111,7 @@ public final class StoreApi {
         long from = parameters.time("start").orElse(Long.MIN_VALUE);
         long to = parameters.time("end").orElse(Long.MAX_VALUE);
         SampleStore store = stores.of(asked.tenant());
-        for (List<Matcher> matchers : QueryApi.selectors(parameters)) {
+        for (List<Matcher> matchers : QueryApi.selectors(parameters, bytes -> {})) {
             store.delete(matchers, from, to);
         }
         metadata.makeRoom(asked.tenant());

@@ -45,7 +45,7 @@ public final class Engine {
      * @throws QueryException if the query cannot be read or has no result
      */
     public QueryResult instant(String query, long atMillis, SampleBudget budget) {
-        Expression expression = Parser.parse(query, experimental);
+        Expression expression = parse(query, budget);
         Grid grid = new Grid(atMillis, 0, 1);
         Remarks remarks = new Remarks(query);
         Evaluator evaluator = evaluator(grid, budget, remarks);
@@ -81,7 +81,7 @@ public final class Engine {
                     "exceeded maximum resolution of 11,000 points per timeseries. Try decreasing"
                             + " the query resolution (?step=XX)");
         }
-        Expression expression = Parser.parse(query, experimental);
+        Expression expression = parse(query, budget);
         if (expression.type() != Expression.Type.VECTOR
                 && expression.type() != Expression.Type.SCALAR) {
             throw QueryException.badData(
@@ -97,6 +97,10 @@ public final class Engine {
         List<Series> series = new ArrayList<>(series(value, grid, evaluator));
         series.sort(Comparator.comparing(Series::labels));
         return answer(QueryResult.Type.MATRIX, series, "", remarks);
+    }
+
+    private Expression parse(String query, SampleBudget budget) {
+        return Parser.parse(query, Matchers.limit().andThen(budget::takeBytes), experimental);
     }
 
     private Evaluator evaluator(Grid grid, SampleBudget budget, Remarks remarks) {

@@ -222,10 +222,11 @@ final class FunctionCalls {
     private List<Column> overTime(String name, List<Expression> arguments) {
         boolean shareFirst = name.equals("quantile_over_time");
         Expression range = arguments.get(shareFirst ? 1 : 0);
-        double[] none = new double[grid.count()];
         double[] first =
-                arguments.size() < 2 ? none : evaluator.scalar(arguments.get(shareFirst ? 0 : 1));
-        double[] second = arguments.size() < 3 ? none : evaluator.scalar(arguments.get(2));
+                arguments.size() < 2
+                        ? evaluator.constant(0)
+                        : evaluator.scalar(arguments.get(shareFirst ? 0 : 1));
+        double[] second = arguments.size() < 3 ? first : evaluator.scalar(arguments.get(2));
         if (shareFirst) {
             warnOfShares(first, arguments.get(0).start());
         }

@@ -16,21 +16,25 @@ final class LabelFunctions {
         String target = texts.get(0);
         String replacement = texts.get(1);
         String source = texts.get(2);
-        Pattern pattern = pattern(texts.get(3));
+        Pattern pattern = pattern(texts.get(3), budget);
         checkName(target, "invalid destination label name in label_replace(): ");
         return write(
                 columns,
                 target,
                 labels -> {
+                    budget.checkTime();
                     Matcher found = pattern.matcher(labels.get(source));
                     return found.matches() ? expand(replacement, found, pattern, budget) : null;
                 });
     }
 
-    private static Pattern pattern(String expression) {
+    private static Pattern pattern(String expression, SampleBudget budget) {
         try {
-            return io.windlass.metrics.promql.Matcher.pattern(expression);
-        } catch (QueryException malformed) {
+            return io.windlass.metrics.promql.Matcher.pattern(expression, true, budget::takeBytes);
+        } catch (QueryException refusal) {
+            if (refusal.kind() != QueryException.Kind.BAD_DATA) {
+                throw refusal;
+            }
             throw QueryException.execution(
                     "invalid regular expression in label_replace(): " + expression);
         }

@@ -2,6 +2,7 @@ package io.windlass.metrics.promql;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** Splits a query into tokens. */
 final class Lexer {
@@ -10,6 +11,9 @@ final class Lexer {
         "==", "!=", "=~", "!~", "<=", ">=", "(", ")", "{", "}", "[", "]", ",", "=", "<", ">", "+",
         "-", "*", "/", "%", "^", "@", ":"
     };
+
+    /** A token with its text, and its part of the expression. */
+    private static final int TOKEN_BYTES = 100;
 
     private final String query;
     private final List<Token> tokens = new ArrayList<>();
@@ -22,14 +26,15 @@ final class Lexer {
         this.query = query;
     }
 
-    static List<Token> tokens(String query) {
+    static List<Token> tokens(String query, LongConsumer memory) {
         Lexer lexer = new Lexer(query);
-        lexer.run();
+        lexer.run(memory);
         return lexer.tokens;
     }
 
-    private void run() {
+    private void run(LongConsumer memory) {
         while (at < query.length()) {
+            int before = tokens.size();
             char next = query.charAt(at);
             if (Character.isWhitespace(next)) {
                 at++;
@@ -44,6 +49,7 @@ final class Lexer {
             } else {
                 sign();
             }
+            memory.accept((long) TOKEN_BYTES * (tokens.size() - before));
         }
         tokens.add(new Token(Token.Kind.END, "", at, at));
     }

@@ -2,6 +2,7 @@ package io.windlass.metrics.promql;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import java.util.function.LongConsumer;
 
 /**
  * A condition on one label. A regular expression has to match the whole value, in the syntax of RE2
@@ -45,12 +46,17 @@ public final class Matcher {
      * @throws QueryException if the value of {@code =~} or {@code !~} is no regular expression
      */
     public static Matcher of(String name, Kind kind, String value) {
-        boolean literal = kind == Kind.EQUAL || kind == Kind.NOT_EQUAL;
-        return new Matcher(name, kind, value, literal ? null : pattern(value));
+        return of(name, kind, value, bytes -> {});
     }
 
-    static Pattern pattern(String expression) {
-        Regex.checkSize(expression);
+    /** The same; {@code memory} gets the bytes of a regular expression before it is compiled. */
+    public static Matcher of(String name, Kind kind, String value, LongConsumer memory) {
+        boolean literal = kind == Kind.EQUAL || kind == Kind.NOT_EQUAL;
+        return new Matcher(name, kind, value, literal ? null : pattern(value, false, memory));
+    }
+
+    static Pattern pattern(String expression, boolean isCapturing, LongConsumer memory) {
+        memory.accept(Regex.bytesOf(expression, isCapturing));
         try {
             return Pattern.compile(expression, Pattern.DOTALL);
         } catch (PatternSyntaxException malformed) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** Reads a query, by recursive descent. */
 final class Parser {
@@ -22,9 +23,9 @@ final class Parser {
     private int parts;
     private int depth;
 
-    private Parser(String query, boolean experimental, Consumer<Expression> onParentheses) {
+    private Parser(TokenStream words, boolean experimental, Consumer<Expression> onParentheses) {
         this.onParentheses = onParentheses;
-        this.words = new TokenStream(query);
+        this.words = words;
         this.selectors = new SelectorParser(words);
         this.types = new TypeChecker(words, experimental);
     }
@@ -36,13 +37,22 @@ final class Parser {
      * @throws QueryException if the query cannot be read
      */
     static Expression parse(String query, boolean experimental) {
-        return parse(query, experimental, inside -> {});
+        return parse(query, Matchers.limit(), experimental);
+    }
+
+    /** The same; {@code memory} gets the bytes of its tokens and regular expressions. */
+    static Expression parse(String query, LongConsumer memory, boolean experimental) {
+        return parse(new Parser(new TokenStream(query, memory), experimental, inside -> {}));
     }
 
     /** Parses a query, and passes the content of each pair of parentheses to a listener. */
     static Expression parse(
             String query, boolean experimental, Consumer<Expression> onParentheses) {
-        Parser parser = new Parser(query, experimental, onParentheses);
+        return parse(
+                new Parser(new TokenStream(query, Matchers.limit()), experimental, onParentheses));
+    }
+
+    private static Expression parse(Parser parser) {
         if (parser.words.peek().kind() == Kind.END) {
             throw parser.words.error("no expression found in input", 0);
         }

@@ -11,6 +11,12 @@ public final class Regex {
     private static final int SIZE_MAX = 1 << 20;
     private static final int DEPTH_MAX = 200;
 
+    /** An instruction of RE2/J, with its places in the queues of a match. */
+    private static final int STATE_BYTES = 128;
+
+    /** The bounds of a group in the two threads of a state. */
+    private static final int GROUP_BYTES = 16;
+
     /** A quotation, an escape, a character class, a counted repetition, or one character. */
     private static final java.util.regex.Pattern TOKEN =
             java.util.regex.Pattern.compile(
@@ -20,8 +26,14 @@ public final class Regex {
 
     private Regex() {}
 
-    /** Refuses an expression that would exhaust memory: RE2/J unrolls repetitions without limit. */
-    static void checkSize(String expression) {
+    /**
+     * The memory that an expression will take: RE2/J unrolls repetitions without limit.
+     *
+     * @param isCapturing whether the texts of its groups are read
+     * @throws QueryException if it is too large for any use
+     */
+    static long bytesOf(String expression, boolean isCapturing) {
+        long groups = 0;
         Deque<Long> groupStarts = new ArrayDeque<>();
         long size = 0;
         long lastAtom = 0;
@@ -29,6 +41,7 @@ public final class Regex {
         while (token.find()) {
             if (token.group().equals("(")) {
                 groupStarts.push(size++);
+                groups += isCapturing ? 1 : 0;
             } else if (token.group().equals(")") && !groupStarts.isEmpty()) {
                 lastAtom = size - groupStarts.pop();
             } else if (token.group(1) != null) {
@@ -41,16 +54,17 @@ public final class Regex {
                 throw QueryException.badData("error parsing regexp: expression too large");
             }
         }
+        return size * (STATE_BYTES + GROUP_BYTES * groups);
     }
 
     /** Whether {@code expression} matches a part of {@code text}. */
     public static boolean find(String expression, String text) {
-        return Matcher.pattern(expression).matcher(text).find();
+        return Matcher.pattern(expression, false, Matchers.limit()).matcher(text).find();
     }
 
     /** Replaces each match; {@code replacement} may name groups, as {@code $1}. */
     public static String replaceAll(String expression, String replacement, String text) {
-        Pattern pattern = Matcher.pattern(expression);
+        Pattern pattern = Matcher.pattern(expression, true, Matchers.limit());
         com.google.re2j.Matcher found = pattern.matcher(text);
         SampleBudget budget = new SampleBudget(RESULT_SAMPLES);
         StringBuilder result = new StringBuilder();

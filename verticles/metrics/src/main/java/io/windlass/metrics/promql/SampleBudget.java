@@ -28,6 +28,10 @@ public final class SampleBudget implements AutoCloseable {
     private long columnBytes;
     private long otherBytes;
     private long reservedBytes;
+
+    /** The bytes that it held at its last refusal; it returns some of them as it fails. */
+    private long refusedBytes;
+
     private boolean isRunning;
     private long turnNanos;
 
@@ -72,7 +76,7 @@ public final class SampleBudget implements AutoCloseable {
                 if (refusal.kind() != QueryException.Kind.UNAVAILABLE) {
                     throw refusal;
                 }
-                long wanted = Math.min(pool.limit(), 2 * held());
+                long wanted = Math.min(pool.limit(), 2 * refusedBytes);
                 close();
                 if (!room.await(pool, wanted, late)) {
                     throw refusal;
@@ -162,6 +166,7 @@ public final class SampleBudget implements AutoCloseable {
                             + ": select fewer series, aggregate, or use a longer step; "
                             + pool.shortage());
         } else {
+            refusedBytes = held();
             throw QueryException.unavailable(
                     "other queries are running: retry later; " + pool.shortage());
         }

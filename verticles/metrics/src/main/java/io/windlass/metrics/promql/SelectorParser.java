@@ -59,9 +59,11 @@ final class SelectorParser {
         Matcher.Kind kind = kind();
         Token value = words.expect(Kind.STRING, "label matching", "string");
         try {
-            return Matcher.of(name.text(), kind, value.text());
-        } catch (QueryException malformed) {
-            throw words.error(malformed.getMessage(), value.start());
+            return Matcher.of(name.text(), kind, value.text(), words.memory());
+        } catch (QueryException refusal) {
+            throw refusal.kind() == QueryException.Kind.BAD_DATA
+                    ? words.error(refusal.getMessage(), value.start())
+                    : refusal;
         }
     }
 

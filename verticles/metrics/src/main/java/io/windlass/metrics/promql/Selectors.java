@@ -1,6 +1,7 @@
 package io.windlass.metrics.promql;
 
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** Reads selectors that stand alone, as {@code up{job="node"}}. */
 public final class Selectors {
@@ -13,7 +14,17 @@ public final class Selectors {
      * @throws QueryException if the text is not a selector
      */
     public static List<Matcher> parse(String text) {
-        if (Parser.parse(text, false) instanceof Expression.Selector selector) {
+        return parse(text, Matchers.limit());
+    }
+
+    /** The selectors of one request; {@code memory} gets their bytes. */
+    public static List<List<Matcher>> parseAll(List<String> texts, LongConsumer memory) {
+        LongConsumer shared = Matchers.limit().andThen(memory);
+        return texts.stream().map(text -> parse(text, shared)).toList();
+    }
+
+    private static List<Matcher> parse(String text, LongConsumer memory) {
+        if (Parser.parse(text, memory, false) instanceof Expression.Selector selector) {
             return selector.matchers();
         }
         throw QueryException.badData("invalid parameter \"match[]\": it has to be a selector");

@@ -3,17 +3,25 @@ package io.windlass.metrics.promql;
 import io.windlass.metrics.promql.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** The tokens of a query, read from left to right. */
 final class TokenStream {
 
     private final String query;
     private final List<Token> tokens;
+    private final LongConsumer memory;
     private int at;
 
-    TokenStream(String query) {
+    /** Splits a query; {@code memory} gets the bytes of all that is parsed from it. */
+    TokenStream(String query, LongConsumer memory) {
         this.query = query;
-        this.tokens = Lexer.tokens(query);
+        this.tokens = Lexer.tokens(query, memory);
+        this.memory = memory;
+    }
+
+    LongConsumer memory() {
+        return memory;
     }
 
     Token peek() {

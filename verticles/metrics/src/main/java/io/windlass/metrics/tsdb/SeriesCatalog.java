@@ -315,7 +315,7 @@ final class SeriesCatalog implements Closeable {
                     retired.candidates(matchers, fromMillis, selected::add);
                     selected.openFile();
                 }
-                selected.add(index.select(matchers));
+                selected.add(index.select(matchers, budget::checkTime));
                 // A series that was retired in between would be in neither part.
                 isWhole = before == retirements.get();
                 if (isWhole) {

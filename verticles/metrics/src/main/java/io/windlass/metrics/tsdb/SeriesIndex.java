@@ -166,8 +166,10 @@ final class SeriesIndex {
     /**
      * The series that pass all matchers, by their ids. Regular expressions are tried outside of the
      * lock, so that a slow one holds up nobody who makes a series.
+     *
+     * @param onValue runs before a matcher other than {@code =} tries a value
      */
-    List<StoredSeries> select(List<Matcher> matchers) {
+    List<StoredSeries> select(List<Matcher> matchers, Runnable onValue) {
         Optional<Matcher> narrowest =
                 reading(
                         () ->
@@ -177,9 +179,9 @@ final class SeriesIndex {
         List<Predicate<Labels>> rest = new ArrayList<>();
         matchers.stream()
                 .filter(matcher -> !narrowest.equals(Optional.of(matcher)))
-                .forEach(matcher -> rest.add(remembering(matcher)));
+                .forEach(matcher -> rest.add(remembering(matcher, onValue)));
         List<StoredSeries> found = new ArrayList<>();
-        for (StoredSeries series : narrowest.map(this::with).orElseGet(this::all)) {
+        for (StoredSeries series : narrowest.map(one -> with(one, onValue)).orElseGet(this::all)) {
             if (rest.stream().allMatch(matcher -> matcher.test(series.labels))) {
                 found.add(series);
             }
@@ -206,14 +208,20 @@ final class SeriesIndex {
     }
 
     /** The series whose label has a value that passes. */
-    private List<StoredSeries> with(Matcher matcher) {
+    private List<StoredSeries> with(Matcher matcher, Runnable onValue) {
         String name = matcher.name();
         if (matcher.kind() == Matcher.Kind.EQUAL) {
             return with(name, List.of(matcher.value()));
         }
         List<String> values =
                 reading(() -> List.copyOf(byLabel.getOrDefault(name, Map.of()).keySet()));
-        return with(name, values.stream().filter(matcher::matches).toList());
+        return with(
+                name, values.stream().filter(value -> matches(matcher, value, onValue)).toList());
+    }
+
+    private static boolean matches(Matcher matcher, String value, Runnable onValue) {
+        onValue.run();
+        return matcher.matches(value);
     }
 
     private List<StoredSeries> with(String name, List<String> values) {
@@ -227,12 +235,14 @@ final class SeriesIndex {
     }
 
     /** Looks at each value once: a regular expression takes longer than a look-up. */
-    private static Predicate<Labels> remembering(Matcher matcher) {
+    private static Predicate<Labels> remembering(Matcher matcher, Runnable onValue) {
         if (matcher.kind() == Matcher.Kind.EQUAL) {
             return matcher::matches;
         }
         Map<String, Boolean> known = new HashMap<>();
-        return labels -> known.computeIfAbsent(labels.get(matcher.name()), matcher::matches);
+        return labels ->
+                known.computeIfAbsent(
+                        labels.get(matcher.name()), value -> matches(matcher, value, onValue));
     }
 
     /** The names of all labels, in order. */

@@ -348,4 +348,16 @@ class AlertingTest {
 
         assertEquals(List.of(240_000L, 240_000L, 0L), validMillis);
     }
+
+    @Test
+    void theRegularExpressionsOfASilenceShareOneLimit() {
+        String one = "{\"name\":\"a\",\"value\":\"(a{300}){300}\",\"isRegex\":true}";
+        String wish =
+                "{\"matchers\":[%s,%1$s,%1$s],\"endsAt\":\"2100-01-01T00:00:00Z\",".formatted(one)
+                        + "\"createdBy\":\"ann\",\"comment\":\"repair\"}";
+
+        AlertingException refusal =
+                assertThrows(AlertingException.class, () -> Silence.parse(wish, "s1", 0));
+        assertTrue(refusal.getMessage().contains("32 MB"), refusal.getMessage());
+    }
 }

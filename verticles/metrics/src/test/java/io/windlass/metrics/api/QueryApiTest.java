@@ -130,4 +130,13 @@ class QueryApiTest {
         assertThrows(QueryException.class, () -> api.range(asked(range + "0.04")));
         assertEquals(0, memory.used());
     }
+
+    @Test
+    void theRegularExpressionsOfAllSelectorsCount() throws IOException {
+        String one = "match[]=load{host=~'a{1,1000}'}&";
+        api.series(asked(one)).onSent().run();
+
+        assertThrows(QueryException.class, () -> api.series(asked(one.repeat(3))));
+        assertEquals(0, memory.used());
+    }
 }

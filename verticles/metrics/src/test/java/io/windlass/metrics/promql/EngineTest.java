@@ -107,12 +107,24 @@ class EngineTest {
     }
 
     private void assertRefused(String query) {
-        assertThrows(QueryException.class, () -> engine.instant(query, 20, new SampleBudget(1000)));
+        assertThrows(
+                QueryException.class, () -> engine.instant(query, 20, new SampleBudget(1_000_000)));
+    }
+
+    @Test
+    void twoMetricsThatLoseTheirNamesCollideInsideAnAggregation() {
+        source.put(Labels.of("__name__", "a", "job", "api"), 0, 1);
+        source.put(Labels.of("__name__", "b", "job", "api"), 0, 2);
+
+        assertEquals(3, range("sum({job='api'})", 0).series().get(0).value(0));
+        QueryException refusal =
+                assertThrows(QueryException.class, () -> range("sum(abs({job='api'}))", 0));
+        assertTrue(refusal.getMessage().contains("same labelset"), refusal.getMessage());
     }
 
     @Test
     void longChainsOfOperatorsAreAnswered() {
-        QueryResult sum = engine.instant("1" + "+1".repeat(900), 0, new SampleBudget(1000));
+        QueryResult sum = engine.instant("1" + "+1".repeat(900), 0, new SampleBudget(10_000));
 
         assertEquals(901, sum.series().get(0).value(0));
     }
@@ -122,7 +134,7 @@ class EngineTest {
         QueryException refusal =
                 assertThrows(
                         QueryException.class,
-                        () -> engine.instant("mad_over_time(b[5m])", 0, new SampleBudget(1)));
+                        () -> engine.instant("mad_over_time(b[5m])", 0, new SampleBudget(1000)));
 
         assertTrue(refusal.getMessage().endsWith("function \"mad_over_time\" is not enabled"));
     }

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 class MatcherTest {
 
@@ -65,5 +67,21 @@ class MatcherTest {
         assertTrue(
                 Matcher.of("a", Matcher.Kind.MATCHES, "(\\d{1,3}\\.){3}[0-9]{1,3}")
                         .matches("10.0.0.1"));
+    }
+
+    @Test
+    void theExpressionsOfOneTextShareOneLimit() {
+        String one = "a=~'(a{300}){300}',";
+        Engine.check("x{" + one + "}");
+
+        for (String many : List.of(one.repeat(3), "a='b',".repeat(100_000))) {
+            for (Executable parse :
+                    List.<Executable>of(
+                            () -> Engine.check("x{" + many + "}"), () -> Matchers.parse(many))) {
+                QueryException refusal = assertThrows(QueryException.class, parse);
+                assertEquals(QueryException.Kind.BAD_DATA, refusal.kind());
+                assertTrue(refusal.getMessage().contains("32 MB"), refusal.getMessage());
+            }
+        }
     }
 }

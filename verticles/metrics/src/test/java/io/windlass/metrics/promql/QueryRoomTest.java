@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.ports.MemoryPool;
+import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class QueryRoomTest {
     private static final long MINUTE = 60_000;
@@ -145,5 +147,72 @@ class QueryRoomTest {
                         });
 
         assertTrue(isServed);
+    }
+
+    @Test
+    void aQueryWaitsForTheMemoryThatItLackedAlthoughItHasReturnedIt() {
+        SampleBudget other = room.ofRequest(0, () -> false);
+        other.takeBytes(150_000);
+        try (SampleBudget waiting =
+                room.ofRequest(
+                        0,
+                        () -> {
+                            other.close();
+                            return false;
+                        })) {
+            int[] attempts = {0};
+            waiting.run(
+                    () -> {
+                        assertTrue(++attempts[0] <= 2, "it begins again without waiting");
+                        // As a selection of series does.
+                        try {
+                            waiting.takeBytes(100_000);
+                        } finally {
+                            waiting.releaseBytes(100_000);
+                        }
+                        return 0;
+                    });
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sum(topk(1, x_total))",
+                "quantile(0.5, x_total)",
+                "sum(x_total / x_total)",
+                "sum(x_total or x_total)",
+                "sum(x_total{id=~'[i0-9]{1,1000}'})",
+                "label_replace(vector(1), 'a', 'b', 'c', '[i0-9]{1,1000}')"
+            })
+    void operandsAndRegularExpressionsCount(String query) {
+        QueryException refusal = assertThrows(QueryException.class, () -> range(query));
+
+        assertEquals(QueryException.Kind.EXECUTION, refusal.kind());
+        assertTrue(refusal.getMessage().contains("memory for queries"), refusal.getMessage());
+    }
+
+    @Test
+    void nestedParametersHoldNoColumnsBesideTheBudget() {
+        com.sun.management.ThreadMXBean threads =
+                (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+        String query = "x";
+        for (int depth = 0; depth < 40; depth++) {
+            query = "quantile_over_time(scalar(" + query + "), x[1m])";
+        }
+        long before = threads.getCurrentThreadAllocatedBytes();
+        Engine innermost =
+                new Engine(
+                        (matchers, from, to, budget, reader) -> {
+                            long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+                            assertTrue(bytes < 32_000_000, bytes + " bytes");
+                            throw QueryException.timeout("enough");
+                        });
+        // A column of these steps has 1.6 MB.
+        String whole = "max_over_time(" + query + "[200000s:1s])";
+
+        assertThrows(
+                QueryException.class,
+                () -> innermost.instant(whole, 0, new SampleBudget(1_000_000)));
     }
 }

@@ -8,6 +8,7 @@ import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matcher;
 import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.promql.SampleBudget;
+import io.windlass.metrics.promql.Selectors;
 import io.windlass.metrics.promql.Series;
 import io.windlass.metrics.tsdb.SampleBatch.Outcome;
 import java.io.IOException;
@@ -267,5 +268,18 @@ class SampleStoreTest {
         store = reopen();
 
         assertEquals(Map.of(series(1), Map.of(now, 1.0)), read(now, now + HOUR));
+    }
+
+    /** A look at the time also gives other queries and the rules their turn. */
+    @Test
+    void aSearchByARegularExpressionEndsWhenItsTimeIsOver() throws IOException {
+        add(series(1), now, 1);
+        SampleBudget late = new SampleBudget(1_000, () -> true);
+
+        for (String selector : List.of("{host=~'x.*'}", "load{host=~'x.*'}")) {
+            assertThrows(
+                    QueryException.class,
+                    () -> store.select(Selectors.parse(selector), 0, now, late));
+        }
     }
 }
