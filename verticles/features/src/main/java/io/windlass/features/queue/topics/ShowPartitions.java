@@ -27,8 +27,13 @@ public record ShowPartitions(Topic.Id topic) implements Question<Topics> {
                     long endOffset,
             @Property(value = "The size of the retained messages in bytes.", example = "4711")
                     long bytes) {
+        /**
+         * A lane that ran empty at the end of a page subtracts that page's last batch twice. {@link
+         * Trimmed} is released, and must change the row as its release does.
+         */
         static Part of(TopicPartition lane) {
-            return new Part(lane.id().partition(), lane.start(), lane.end(), lane.bytes());
+            long bytes = Math.max(0, lane.bytes());
+            return new Part(lane.id().partition(), lane.start(), lane.end(), bytes);
         }
     }
 

@@ -66,6 +66,23 @@ class TopicsTest {
     }
 
     @Test
+    void aPartitionThatRunsEmptyAtTheEndOfAPageGoesOn() {
+        shop.put("orders", "retention_hours", 1L);
+        for (int i = 0; i < 64; i++) {
+            shop.send("orders", "value", "x".repeat(100));
+        }
+        shop.pass(Duration.ofHours(2));
+
+        shop.send("orders", "value", "next");
+
+        assertHas(shop.read("orders", 0), "offset", 64);
+        shop.pass(Duration.ofHours(2));
+        String partitions = shop.call("GET /v1/topics/{topic}/partitions", "topic", "orders");
+        assertHas(partitions, "start_offset", 65);
+        assertHas(partitions, "bytes", 0);
+    }
+
+    @Test
     void aDelayedMessageComesBehindThoseThatWereSentMeanwhile() {
         shop.put("orders");
         shop.send("orders", "value", "late", "deliver_at", "2027-01-20T00:00:00Z");
