@@ -47,6 +47,7 @@ class FrameLimitsTest {
         Malformed refusal = assertInstanceOf(Malformed.class, answers.get(1));
         assertEquals(Malformed.COMMAND_TOO_LARGE, refusal.code());
         assertTrue(refusal.detail().contains("at most " + FRAME), refusal.detail());
+        assertTrue(refusal.detail().contains("log.segment.bytes"), refusal.detail());
         assertInstanceOf(Answer.Accepted.class, answers.get(0));
         assertInstanceOf(Answer.Accepted.class, answers.get(2));
     }

@@ -117,7 +117,8 @@ final class FrameBuilder {
                         + (sink.length() - length)
                         + " bytes to the log, at most "
                         + bytesMax
-                        + " are possible: send it in parts");
+                        + " are possible: send it in parts, or raise log.segment.bytes if it is"
+                        + " below 8 MiB");
     }
 
     /** Counts the business events of an event that was added and applied. */
