@@ -17,6 +17,7 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -100,6 +101,25 @@ class StoredIndexTest {
         assertEquals(4, Collections.frequency(before, "Sent"));
         assertTrue(Collections.frequency(needed(), "Sent") <= 2);
         assertTrue(needed().size() < before.size() / 2);
+    }
+
+    @Test
+    void aDelayedMessageKeepsItsEventAlthoughThatIsOlderThanTheOldestMessage() {
+        shop.remove("orders");
+        shop.put("orders");
+        shop.send("orders", "value", "late", "deliver_at", "2027-01-15T09:00:00Z");
+        shop.send("orders", "value", "first");
+        shop.pass(Duration.ofHours(2));
+        shop.remove("clock");
+        shop.sendAll(
+                "orders",
+                IntStream.range(0, PAGE)
+                        .mapToObj(i -> Map.<String, Object>of("message_id", "m" + i))
+                        .toList());
+        shop.tick(2);
+
+        assertEquals(0, shop.state().delayed.count());
+        assertEquals(3, Collections.frequency(needed(), "Sent"));
     }
 
     @Test
