@@ -30,6 +30,7 @@ public final class PartitionMeters {
     private final Map<String, AtomicLong> rows = new HashMap<>();
     private volatile long firstSequence = 1;
     private volatile int damagedSegments;
+    private volatile int damagedKeptFiles;
     private final MeterRegistry registry;
     private final String number;
     private final Timer commits;
@@ -112,7 +113,7 @@ public final class PartitionMeters {
         gauge("windlass_log_first_position", () -> firstSequence)
                 .description("Sequence of the oldest event that retention has kept in the log")
                 .register(registry);
-        gauge("windlass_log_damaged_segments", () -> damagedSegments)
+        gauge("windlass_log_damaged_segments", () -> damagedSegments + damagedKeptFiles)
                 .description("Sealed segments with damage that could not be repaired")
                 .register(registry);
         gauge("windlass_table_bytes", () -> tableBytes)
@@ -170,6 +171,10 @@ public final class PartitionMeters {
 
     void damagedSegments(int count) {
         damagedSegments = count;
+    }
+
+    void damagedKeptFiles(int count) {
+        damagedKeptFiles = count;
     }
 
     /** A snapshot was made. */

@@ -167,6 +167,11 @@ public final class PartitionWatch implements PartitionObserver {
     }
 
     @Override
+    public void keptChecked(int damaged) {
+        meters.damagedKeptFiles(damaged);
+    }
+
+    @Override
     public void sealed(int rows, long sequence, long nanos) {
         LOG.info(
                 "{}",

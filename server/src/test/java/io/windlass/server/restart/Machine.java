@@ -36,7 +36,7 @@ public final class Machine implements PartitionObserver {
     static final int SEGMENT_BYTES = 1 << 20;
 
     private final List<Feature<?>> features;
-    private final VirtualTime time = new VirtualTime();
+    private VirtualTime time = new VirtualTime();
     private final Random random = new Random(5);
     private final Disk disk;
     private final Limits.State state;
@@ -75,6 +75,14 @@ public final class Machine implements PartitionObserver {
         return this;
     }
 
+    /** Starts a process that is one node of a group, and does not wait for it. */
+    Machine join(VirtualTime shared, ReplicaLink link, String node, List<String> nodes) {
+        time = shared;
+        random.setSeed(new Random(node.hashCode()).nextLong());
+        start(link, node, nodes);
+        return this;
+    }
+
     /** Starts a new process on the disk; returns when it serves or has failed. */
     public Machine boot() {
         time.clear();
@@ -82,10 +90,15 @@ public final class Machine implements PartitionObserver {
         ready = false;
         failed = false;
         mostMemory = 0;
+        start(ReplicaLink.NONE, "1", List.of("1"));
+        time.until(() -> ready || failed);
+        return this;
+    }
+
+    private void start(ReplicaLink link, String node, List<String> nodes) {
         Loop reader = time.slow(readerNanos);
         PartitionPorts world =
-                new PartitionPorts(
-                        disk, time, random::nextLong, time, time, reader, ReplicaLink.NONE);
+                new PartitionPorts(disk, time, random::nextLong, time, time, reader, link);
         LogSettings log =
                 new LogSettings(
                         "partitions/1", 1, segmentBytes, segmentBytes / 8, segmentBytes / 4);
@@ -94,13 +107,11 @@ public final class Machine implements PartitionObserver {
                         1,
                         features,
                         world,
-                        new RaftConsensus(world, RaftSettings.alone("1", log, 40)),
+                        new RaftConsensus(world, new RaftSettings(node, nodes, log, 40)),
                         new LogReader(disk, log),
                         limits(),
                         this);
         partition.start();
-        time.until(() -> ready || failed);
-        return this;
     }
 
     /** Calls {@code PUT /v1/...} with names and values of fields, and waits for the reply. */
@@ -241,6 +252,11 @@ public final class Machine implements PartitionObserver {
     @Override
     public void segmentsChecked(int damaged) {
         notes.add("damaged " + damaged);
+    }
+
+    @Override
+    public void keptChecked(int damaged) {
+        notes.add("kept damaged " + damaged);
     }
 
     @Override

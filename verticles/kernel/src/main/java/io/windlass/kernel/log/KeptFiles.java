@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * The catalog of the files that keep needed events from before the start of a log. Such a file is a
  * former segment, moved as it is, or a rewrite of some, in which a frame without a payload stands
- * for each run of dropped events. The files never change, and no name is used twice.
+ * for each run of dropped events. Only a repair replaces a file, and no name is used twice.
  *
  * <pre>
  *   partitions/2001/kept/catalog, little-endian
@@ -71,6 +71,11 @@ public record KeptFiles(History.Begin logStart, long nextName, List<Entry> files
                 disk.read(path(log))
                         .orElseThrow(
                                 () -> new DamagedLogException(path(log), 0, "the file is missing"));
+        return decode(log, content);
+    }
+
+    /** Reads the result of {@link #encode}. */
+    public static KeptFiles decode(LogSettings log, byte[] content) throws IOException {
         int checked = content.length - Integer.BYTES;
         if (checked < Integer.BYTES
                 || new Source(Arrays.copyOfRange(content, checked, content.length)).u32()
@@ -108,6 +113,11 @@ public record KeptFiles(History.Begin logStart, long nextName, List<Entry> files
                                 .u64(file.bytes)
                                 .u64(file.neededBytes));
         return sink.u32(Hashes.crc32c(sink.array(), 0, sink.length())).toBytes();
+    }
+
+    /** The file with a name. */
+    public Optional<Entry> find(long name) {
+        return files.stream().filter(file -> file.name == name).findFirst();
     }
 
     /** Whether the log has a catalog. */

@@ -13,18 +13,15 @@ import java.util.List;
  */
 public final class KeptRewrite implements Closeable {
     private static final int STEP_BYTES = 256 << 10;
-    private static final byte[] NOTHING = {};
 
     private final LogReader reader;
     private final History index;
     private final List<KeptFiles.Entry> sources;
     private final long name;
     private final Sieve sieve;
-    private final Output output;
+    private final KeptWriter writer;
     private int source;
     private long nextRead;
-    private long nextWritten;
-    private long bytes;
     private boolean hasEvents;
 
     /** Chooses the events of a frame that stay. */
@@ -64,9 +61,8 @@ public final class KeptRewrite implements Closeable {
         this.sources = sources;
         this.name = name;
         this.sieve = sieve;
-        this.output = output;
         this.nextRead = sources.get(0).first();
-        this.nextWritten = nextRead;
+        this.writer = new KeptWriter(reader.settings().partition(), name, nextRead, output);
     }
 
     /** Prepares the copy of one file. */
@@ -83,16 +79,13 @@ public final class KeptRewrite implements Closeable {
 
     /** Takes the next step; false when the output is complete. */
     public boolean step() throws IOException {
-        if (bytes == 0) {
-            write(ByteBuffer.wrap(SegmentHeader.encode(reader.settings().partition(), name)));
-        }
         for (int read = 0; read < STEP_BYTES && source < sources.size(); ) {
             read += readFrame();
         }
         if (source < sources.size()) {
             return true;
         }
-        dropUntil(end());
+        writer.dropUntil(end());
         return false;
     }
 
@@ -103,7 +96,8 @@ public final class KeptRewrite implements Closeable {
 
     /** The complete file's entry in the catalog. */
     public KeptFiles.Entry entry(long neededBytes) {
-        return new KeptFiles.Entry(name, sources.get(0).first(), end(), bytes, neededBytes);
+        return new KeptFiles.Entry(
+                name, sources.get(0).first(), end(), writer.bytes(), neededBytes);
     }
 
     @Override
@@ -122,48 +116,12 @@ public final class KeptRewrite implements Closeable {
         LogReader.Frame frame = reader.read(index, start, nextRead);
         if (frame.payload().length > 0) {
             for (Run run : sieve.sift(frame)) {
-                dropUntil(run.firstSequence());
-                write(run, frame.header().timeNanos());
+                writer.add(run, frame.header().timeNanos());
                 hasEvents = true;
             }
         }
         nextRead = frame.header().firstSequence() + frame.header().count();
         source += nextRead >= file.end() ? 1 : 0;
         return frame.header().length();
-    }
-
-    private void dropUntil(long sequence) throws IOException {
-        while (nextWritten < sequence) {
-            write(
-                    new Run(
-                            nextWritten,
-                            (int) Math.min(Integer.MAX_VALUE, sequence - nextWritten),
-                            NOTHING),
-                    0);
-        }
-    }
-
-    /** The frames belong to no Raft log, so they have neither a term nor an index. */
-    private void write(Run run, long timeNanos) throws IOException {
-        int length = LogFrameHeader.lengthFor(run.events.length);
-        ByteBuffer frame = ByteBuffer.allocate(length);
-        new LogFrameHeader(
-                        length,
-                        LogFrameHeader.Kind.EVENTS,
-                        0,
-                        0,
-                        run.count,
-                        0,
-                        run.firstSequence,
-                        timeNanos,
-                        0)
-                .write(frame, run.events);
-        write(frame.flip());
-        nextWritten = run.firstSequence + run.count;
-    }
-
-    private void write(ByteBuffer piece) throws IOException {
-        bytes += piece.remaining();
-        output.append(piece);
     }
 }

@@ -19,7 +19,7 @@ public final class SegmentScan implements Closeable {
     private static final int STEP_BYTES = 128 << 10;
 
     /** More than any frame, so that a damaged length cannot take the heap. */
-    private static final int FRAME_BYTES_MAX = 16 << 20;
+    static final int FRAME_BYTES_MAX = 16 << 20;
 
     private final ReadableDisk disk;
     private final LogSettings log;

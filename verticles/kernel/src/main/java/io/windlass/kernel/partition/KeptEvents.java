@@ -1,5 +1,6 @@
 package io.windlass.kernel.partition;
 
+import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.log.History;
 import io.windlass.kernel.log.KeptFiles;
 import io.windlass.kernel.log.LogReader;
@@ -27,6 +28,19 @@ final class KeptEvents {
 
     /** As {@link EventReader#readOn}; it finds nothing where events were dropped. */
     EventReader.Row readOn(long sequence, int max, IntPredicate isSkipped) throws IOException {
+        if (opened.isPresent()) {
+            try {
+                return read(sequence, max, isSkipped);
+            } catch (DamagedLogException e) {
+                // A repair may have replaced the file since it was opened.
+                close();
+            }
+        }
+        return read(sequence, max, isSkipped);
+    }
+
+    private EventReader.Row read(long sequence, int max, IntPredicate isSkipped)
+            throws IOException {
         if (opened.isEmpty()) {
             History index = KeptFiles.load(disk, log).index();
             LogReader files = KeptFiles.reader(disk, log);

@@ -26,6 +26,9 @@ public interface PartitionObserver {
     /** Sealed segments were looked after; {@code damaged} of them could not be repaired. */
     default void segmentsChecked(int damaged) {}
 
+    /** The same for the kept files of a log. */
+    default void keptChecked(int damaged) {}
+
     /**
      * An archive file with {@code rows} rows up to {@code sequence} was written in {@code nanos}.
      */

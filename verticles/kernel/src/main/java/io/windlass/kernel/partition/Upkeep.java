@@ -6,6 +6,7 @@ import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.FrameLocation;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.IncomingState;
+import io.windlass.kernel.retention.KeptScrub;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.snapshot.Loaded;
 import io.windlass.kernel.snapshot.Snapshots;
@@ -30,6 +31,7 @@ final class Upkeep {
     private final LogKeeping keeping;
     private final Optional<LogThinning<?>> thinning;
     private final SegmentCare care;
+    private final Optional<KeptScrub> scrub;
     private final Optional<SnapshotSchedule> daily;
     private final IncomingState incoming;
 
@@ -67,6 +69,16 @@ final class Upkeep {
                         .map(keeper -> new LogThinning<>(world, parts, keeper, observer));
         this.incoming = new IncomingState(world.disk(), reader.settings());
         this.care = new SegmentCare(world, limits.care(), reader.settings(), consensus, observer);
+        this.scrub =
+                thinning.filter(any -> limits.care().scrubs())
+                        .map(
+                                any ->
+                                        new KeptScrub(
+                                                world,
+                                                reader.settings(),
+                                                limits.care().scrubNanos(),
+                                                consensus,
+                                                observer::keptChecked));
         this.daily =
                 limits.care().archives()
                         ? Optional.of(
@@ -181,6 +193,9 @@ final class Upkeep {
         keeping.sweep();
         thinning.ifPresent(LogThinning::sweep);
         care.sweep();
+        if (present != null) {
+            scrub.ifPresent(KeptScrub::sweep);
+        }
         shares.sweep();
     }
 
@@ -189,6 +204,7 @@ final class Upkeep {
         keeping.close();
         thinning.ifPresent(LogThinning::close);
         care.close();
+        scrub.ifPresent(KeptScrub::close);
         shares.close();
 
         archivist.close();

@@ -1,6 +1,7 @@
 package io.windlass.kernel.raft;
 
 import io.windlass.kernel.log.DamagedLogException;
+import io.windlass.kernel.log.KeptFiles;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.log.SealedSegment;
 import io.windlass.kernel.log.SegmentScan;
@@ -47,10 +48,22 @@ final class SegmentRepair {
         this.onDone = onDone;
     }
 
-    /** Begins with the segment named {@code first}, if it is sealed as of {@code commitIndex}. */
+    /**
+     * Begins with the file named {@code first}: a segment that is sealed as of {@code commitIndex},
+     * or a kept file, which goes to a {@link KeptRepair}.
+     */
     void begin(Disk disk, long first, long commitIndex) {
         attempt(
                 () -> {
+                    Optional<KeptFiles.Entry> kept =
+                            log.plainSegments(disk).contains(first)
+                                    ? Optional.empty()
+                                    : KeptFiles.load(disk, log).find(first);
+                    if (kept.isPresent()) {
+                        open.add(new KeptRepair(disk, log, kept.get(), fetcher, others, this::end))
+                                .begin();
+                        return;
+                    }
                     segment =
                             SealedSegment.list(disk, log, commitIndex).stream()
                                     .filter(one -> one.first() == first)

@@ -2,6 +2,7 @@ package io.windlass.kernel.snapshot;
 
 import io.windlass.kernel.log.History.Begin;
 import io.windlass.kernel.ports.StartPoint;
+import java.io.IOException;
 import java.util.List;
 
 /**
@@ -13,6 +14,11 @@ import java.util.List;
  * @param bytes how large it is
  */
 public record Loaded(StartPoint from, long timeNanos, List<Begin> segments, long bytes) {
+    /** The snapshot that the content of a manifest describes. */
+    public static Loaded decode(byte[] manifest) throws IOException {
+        return of(Manifest.decode(manifest));
+    }
+
     static Loaded of(Manifest manifest) {
         return new Loaded(
                 manifest.startPoint(),
