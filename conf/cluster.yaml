@@ -2,7 +2,7 @@
 # so any one node may fail without data loss. Put the same file on each host, for example as
 # /etc/windlass/cluster.yaml, which conf/windlass.service uses. conf/windlass.yaml has the defaults.
 
-# Only node.id differs. The unit sets it to the short host name (WINDLASS_NODE_ID); by hand, run
+# Only node.id and node.zone differ. The unit sets the id to the short host name (WINDLASS_NODE_ID); by hand, run
 #   bin/windlass --settings conf/cluster.yaml --set node.id=ledger-1
 
 peers:
@@ -12,6 +12,8 @@ peers:
     - ledger-1=10.0.0.1:7100
     - ledger-2=10.0.0.2:7100
     - ledger-3=10.0.0.3:7100
+  replicas: 3       # the copies of each partition, so that further nodes add room. In a cluster that has
+                    # run without it, no copy moves before POST /v1/cluster/rebalance
   tls:              # mutual TLS, from three PEM files that are reloaded without a restart. Without it,
                     # anyone who reaches the port is trusted as a node
     certificate: "" # /etc/windlass/node.crt
@@ -29,7 +31,7 @@ data:
 
 groups:
   money:
-    partitions: 3   # fixed at the first start, and the same on all nodes. Leadership is spread over
-                    # the nodes, and transfers work across partitions
+    partitions: 3   # fixed at the first start, and the same on all nodes. Take at least as many as the
+                    # cluster may ever have nodes; transfers work across partitions
   queue:
     partitions: 3   # each node leads a third of the topics; the same on all nodes

@@ -134,12 +134,17 @@ redis:              # mirrors leaderboards to sorted sets, one for each season: 
 
 node:
   id: 1             # the name of this node in peers.nodes
+  zone: ""          # its rack or availability zone; the replicas of a partition go to different zones
 
 peers:              # the Raft cluster; conf/cluster.yaml is an example with three nodes
   nodes: []         # all nodes, this one included, as name=host:port; empty: standalone
   name: windlass    # the cluster name; a node with another name is rejected
   listen: ""        # the host or host:port to listen on, such as 0.0.0.0 in a container or behind NAT;
                     # empty: this node's address in peers.nodes, once its name resolves
+  replicas: 0       # the copies of each partition, 1 to 7, the same on all nodes, of which there may be 64;
+                    # 0: a copy on each of at most 7 nodes. A change takes effect with the next rebalance
+  rebalance:
+    bytes: 67108864 # the bytes per second at which a new replica copies old data
   tls:              # mutual TLS: only nodes with a certificate of this authority may connect
     certificate: "" # the certificate chain that this node shows to the others, a PEM file; empty: no TLS
     key: ""         # the private key of the certificate, a PEM file

@@ -79,10 +79,11 @@ public final class Main {
             OwnName.await(config.peers().listenHost().get());
         }
         Node node = new Node(config, disk, Features::with, lastLine -> end(FAILED, lastLine));
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "stop"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> exit(node), "stop"));
         if (!Hangup.handle(() -> reload(node, reader))) {
             LOG.info("SIGHUP is ignored, as under nohup: new http.keys need a restart");
         }
+        node.removed().onSuccess(done -> new Thread(() -> leave(node), "stop").start());
         node.start()
                 .onSuccess(port -> ready(config, port))
                 .onFailure(problem -> end(FAILED, "cannot start: " + words(problem)));
@@ -133,6 +134,20 @@ public final class Main {
         System.out.flush();
     }
 
+    private static void exit(Node node) {
+        stop(node);
+        Runtime.getRuntime().halt(0);
+    }
+
+    private static void leave(Node node) {
+        stop(node);
+        end(
+                0,
+                "this node was removed from the cluster, and its partitions are on other nodes."
+ + " Take it out of peers.nodes on all nodes; to add it again, empty its"
+ + " data.dir");
+    }
+
     private static void stop(Node node) {
         LOG.info("stopping");
         try {
@@ -144,7 +159,6 @@ public final class Main {
             end(FAILED, "the stop was not clean: " + e);
         }
         LOG.info("stopped");
-        Runtime.getRuntime().halt(0);
     }
 
     /**

@@ -134,7 +134,8 @@ final class Node {
                         service,
                         registry,
                         name -> peers.map(others -> others.isReachable(name)).orElse(false),
-                        onDiskFailure));
+                        onDiskFailure),
+                peers);
     }
 
     private NodePorts ports() {
@@ -171,13 +172,22 @@ final class Node {
                         port ->
                                 startPeers()
                                         .compose(done -> partitions.deploy())
-                                        .compose(done -> data.complete())
+                                        .compose(
+                                                done ->
+                                                        data.complete(
+                                                                partitions.placement()
+                                                                        ::isReplicated))
                                         .compose(done -> alignShared())
                                         .compose(done -> upgrade.atStart(config, partitions, vertx))
                                         .onSuccess(done -> service.open())
                                         .compose(done -> partitions.deployOthers())
                                         .onSuccess(done -> metrics.start(port))
                                         .map(done -> port));
+    }
+
+    /** Completes when the node has been removed from its cluster, and should stop. */
+    Future<Void> removed() {
+        return partitions.placement().removed();
     }
 
     NodeAccess access() {

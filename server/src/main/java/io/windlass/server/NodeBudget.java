@@ -35,11 +35,13 @@ record NodeBudget(
         return diskShortage(partitions, Priority.NORMAL).isEmpty();
     }
 
-    /** The group of money always exists, so it watches the disk for those that do not yet. */
+    /**
+     * The replicas of money watch the disk for groups that do not exist yet; without one, all do.
+     */
     private static Optional<Shortage> diskShortage(NodePartitions partitions, Priority priority) {
-        return partitions.headrooms(PartitionGroup.MONEY).stream()
-                .flatMap(room -> room.diskShortage(priority).stream())
-                .findFirst();
+        List<Headroom> money = partitions.headrooms(PartitionGroup.MONEY);
+        return (money.isEmpty() ? partitions.headrooms() : money)
+                .stream().flatMap(room -> room.diskShortage(priority).stream()).findFirst();
     }
 
     /** The systems that refuse some or all writes on this node. */

@@ -16,6 +16,7 @@ import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.console.Console;
 import io.windlass.server.console.LiveFigures;
 import io.windlass.server.manual.Manual;
+import io.windlass.server.partitions.ClusterAdmin;
 import io.windlass.server.partitions.DataGuard;
 import io.windlass.server.partitions.NodePartitions;
 import io.windlass.server.partitions.Upgrade;
@@ -23,7 +24,6 @@ import io.windlass.server.process.BuildInfo;
 import io.windlass.server.replica.ReplicaStatus;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The state of a node: name, groups and their durability, limits, and whether it is ready. */
 final class NodeInfo implements NodeStatus {
@@ -33,6 +33,7 @@ final class NodeInfo implements NodeStatus {
     private final NodePartitions partitions;
     private final DataGuard data;
     private final Upgrade upgrade;
+    private final ClusterAdmin cluster;
     private final NodeBudget budget;
     private final List<Asset> console = Console.assets();
     private final LiveFigures figures;
@@ -59,6 +60,16 @@ final class NodeInfo implements NodeStatus {
                 };
         this.service = service;
         this.upgrade = upgrade;
+        this.cluster =
+                new ClusterAdmin(
+                        config,
+                        partitions,
+                        service,
+                        name ->
+                                upgrade.peers()
+                                        .filter(others -> others.isReachable(name))
+                                        .isPresent());
+        cluster.register(registry);
         this.figures = new LiveFigures(registry, config.money().partitions());
     }
 
@@ -130,11 +141,7 @@ final class NodeInfo implements NodeStatus {
             return Optional.of(
                     new Unavailable(Reason.STARTING, "groups other than money are starting"));
         }
-        List<ReplicaStatus> all = partitions.standings();
-        return Stream.concat(all.stream().filter(ReplicaStatus::hasFailed), all.stream())
-                .filter(ReplicaStatus::isInTrouble)
-                .findFirst()
-                .map(standing -> new Unavailable(Reason.NO_LEADER, standing.trouble()));
+        return partitions.trouble().map(why -> new Unavailable(Reason.NO_LEADER, why));
     }
 
     @Override
@@ -163,15 +170,8 @@ final class NodeInfo implements NodeStatus {
     }
 
     @Override
-    public Future<Document> remove(String node) {
-        return partitions
-                .remove(node)
-                .map(
-                        numbers ->
-                                out -> {
-                                    out.text("node", node);
-                                    out.texts("partitions", numbers);
-                                });
+    public ClusterAdmin cluster() {
+        return cluster;
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.raft.RaftSettings;
+import io.windlass.kernel.raft.ReplicaPlacement;
 import io.windlass.metrics.alerting.NotifierSettings;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
@@ -174,6 +175,17 @@ public record NodeConfig(
                         .keeping(keptNanos(group.kind()))
                         .caring(groups.retention().care(group.kind()));
         return new PartitionSettings(group.name(), features, raft, own);
+    }
+
+    /** A replica of {@code partition}, one of {@code share} of its group that this node has. */
+    public PartitionSettings replica(
+            PartitionSettings partition, ReplicaPlacement placement, int share) {
+        Limits usual = partition.limits();
+        return new PartitionSettings(
+                partition.group(),
+                partition.features(),
+                partition.raft().placed(placement),
+                usual.withTables(usual.budget().tables().limit() / share));
     }
 
     /** An empty Redis is filled from the log, so it needs all scores. */

@@ -1,12 +1,15 @@
 package io.windlass.server.config;
 
 import io.windlass.kernel.log.LogSettings;
+import io.windlass.kernel.placement.Placement;
+import io.windlass.kernel.placement.PlacementFile;
 
 /** The directory of a partition's log, and the size of its frames. */
 public final class PartitionFiles {
     private static final int FRAME_BYTES_MAX = 2 << 20;
     private static final int FRAMES_PER_SEGMENT_MIN = 4;
     private static final int UNSYNCED_FRAMES = 4;
+    private static final int PLACEMENT_SEGMENT_BYTES = 1 << 20;
 
     private PartitionFiles() {}
 
@@ -20,6 +23,12 @@ public final class PartitionFiles {
     /** The log settings for reading a partition with any segment size. */
     public static LogSettings log(int partition) {
         return log(partition, Integer.MAX_VALUE);
+    }
+
+    /** The log of the placement, whose frames are few and small. */
+    public static LogSettings placement() {
+        return log(Placement.OWN_GROUP, PLACEMENT_SEGMENT_BYTES)
+                .in(PlacementFile.DIRECTORY + "/log");
     }
 
     static int frameBytesMax(int segmentBytes) {

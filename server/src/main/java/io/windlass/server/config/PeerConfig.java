@@ -6,8 +6,10 @@ import io.windlass.edge.cluster.PeerTls;
 import io.windlass.edge.external.hazelcast.DirectorySettings;
 import io.windlass.edge.listener.Address;
 import io.windlass.edge.listener.TlsFiles;
+import io.windlass.kernel.placement.PlacementSettings;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.metrics.remote.ClusterPeers;
+import io.windlass.server.process.BuildInfo;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
@@ -30,6 +32,7 @@ import java.util.stream.Stream;
  * @param listen the address to listen on, in place of this node's in {@code nodes}
  * @param tls the mutual TLS settings; if empty, every client of the port is trusted
  * @param directoryPort the port of the leader directory; 0 disables it
+ * @param placement the zone of this node and the number of replicas
  */
 public record PeerConfig(
         String node,
@@ -37,9 +40,15 @@ public record PeerConfig(
         Map<String, Address> nodes,
         Optional<Address> listen,
         Optional<PeerTls> tls,
-        int directoryPort) {
+        int directoryPort,
+        PlacementSettings placement) {
     /** With more replicas every write waits for more disks, and a majority is not safer. */
-    private static final int NODES_MAX = 7;
+    private static final int REPLICAS_MAX = 7;
+
+    /** Every node is connected to every other one. */
+    private static final int NODES_MAX = 64;
+
+    private static final int RATE_MIN = 1 << 16;
 
     private static final int PORT_MAX = 65_535;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
@@ -70,7 +79,30 @@ public record PeerConfig(
                 nodes,
                 listen(settings, nodes.get(node)),
                 tls(settings),
-                settings.number(Setting.DIRECTORY_PORT, 0, PORT_MAX));
+                settings.number(Setting.DIRECTORY_PORT, 0, PORT_MAX),
+                placement(settings, node, List.copyOf(nodes.keySet())));
+    }
+
+    private static PlacementSettings placement(Settings settings, String node, List<String> nodes) {
+        int replicas = settings.number(Setting.PEERS_REPLICAS, 0, REPLICAS_MAX);
+        if (replicas == 0 && nodes.size() > REPLICAS_MAX) {
+            throw new SettingsException(
+                    "peers.nodes has more than "
+                            + REPLICAS_MAX
+                            + " nodes: set peers.replicas, for example to 3");
+        }
+        String zone = settings.text(Setting.NODE_ZONE);
+        if (!zone.isEmpty() && !NAME.matcher(zone).matches()) {
+            throw new SettingsException(
+                    "node.zone is " + zone + ", it has to be letters, digits, '.', '_' and '-'");
+        }
+        return new PlacementSettings(
+                node,
+                zone,
+                BuildInfo.OWN.version(),
+                nodes.isEmpty() ? List.of(node) : nodes,
+                nodes.isEmpty() ? 0 : replicas,
+                settings.number(Setting.PEERS_REBALANCE_BYTES, RATE_MIN, Integer.MAX_VALUE));
     }
 
     /** The names of all nodes, this one among them. */

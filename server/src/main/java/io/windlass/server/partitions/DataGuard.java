@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -40,7 +41,7 @@ public final class DataGuard {
     private final Optional<PeerNetwork> peers;
     private final Supplier<List<ReplicaStatus>> standings;
     private final Consumer<String> onMistake;
-    private volatile String own = "";
+
     private volatile boolean isRestoring;
     private volatile boolean isComplete;
     private List<ReplicaStatus> lastStandings = List.of();
@@ -87,14 +88,16 @@ public final class DataGuard {
     /**
      * Call once all partitions have started; completes when the node may accept requests. A
      * restored node waits for a majority, or acknowledged writes would be on only one disk.
+     *
+     * @param isReplicated whether the placed partitions have most of their replicas
      */
-    public Future<Void> complete() {
+    public Future<Void> complete(BooleanSupplier isReplicated) {
         return vertx.executeBlocking(() -> Restore.cluster(disk))
                 .compose(
                         id -> {
                             tell(id);
                             isComplete = true;
-                            return isRestoring ? awaitMost() : Future.succeededFuture();
+                            return isRestoring ? awaitMost(isReplicated) : Future.succeededFuture();
                         });
     }
 
@@ -110,15 +113,15 @@ public final class DataGuard {
     public void write(DocumentWriter out) {
         peers.ifPresent(
                 network -> {
-                    out.text("cluster_id", own);
+                    out.text("cluster_id", network.ownData());
                     long ahead = network.clocks().ahead(node);
                     out.number("clock_ahead_millis", TimeUnit.NANOSECONDS.toMillis(ahead));
                 });
     }
 
     private void tell(String id) {
-        own = id;
-        peers.ifPresent(network -> network.hasData(id));
+        peers.filter(network -> network.ownData().isEmpty())
+                .ifPresent(network -> network.hasData(id));
     }
 
     private void look() {
@@ -130,7 +133,8 @@ public final class DataGuard {
         if (idleLooks == PATIENT_LOOKS) {
             LOG.warn(
                     "the start of this node makes no progress. More than half of the nodes have to"
-                            + " run with their data, and at the first start all of them; not"
+                            + " run with their data, and at the first start all of them, with"
+                            + " the same peers.replicas; not"
                             + " reached: {}. If the disks of most nodes are lost, back up one that"
                             + " is left and restore it",
                     unreached());
@@ -147,10 +151,13 @@ public final class DataGuard {
     }
 
     private DataOwners owners() {
-        return new DataOwners(own, isRestoring, peers.map(PeerNetwork::data).orElse(Map.of()));
+        return new DataOwners(
+                peers.map(PeerNetwork::ownData).orElse(""),
+                isRestoring,
+                peers.map(PeerNetwork::data).orElse(Map.of()));
     }
 
-    private Future<Void> awaitMost() {
+    private Future<Void> awaitMost(BooleanSupplier isReplicated) {
         if (!owners().areMostHere()) {
             LOG.info("{}", waitsFor());
         }
@@ -159,7 +166,7 @@ public final class DataGuard {
                 1,
                 LOOK_MILLIS / 10,
                 timer -> {
-                    if (owners().areMostHere()) {
+                    if (owners().areMostHere() && isReplicated.getAsBoolean()) {
                         vertx.cancelTimer(timer);
                         here.complete();
                     }

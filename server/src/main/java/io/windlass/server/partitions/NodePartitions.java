@@ -4,14 +4,21 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.partition.Headroom;
+import io.windlass.kernel.placement.ClusterView;
+import io.windlass.kernel.raft.ReplicaFiles;
+import io.windlass.kernel.raft.ReplicaPlacement;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
+import io.windlass.server.config.PartitionFiles;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.replica.HostedPartition;
+import io.windlass.server.replica.NodePartition;
+import io.windlass.server.replica.PartitionFailure;
 import io.windlass.server.replica.ReplicaStatus;
 import io.windlass.server.replica.Restarts;
 import java.time.Duration;
@@ -20,9 +27,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,14 +53,18 @@ public final class NodePartitions {
     private final NodeService service;
     private final Replicas maker;
     private final Map<PartitionGroup, Future<Void>> founded = new ConcurrentHashMap<>();
-    private final List<HostedPartition> replicas = new CopyOnWriteArrayList<>();
+    private final NodePlacement placement;
+    private final Map<Integer, NodePartition> all = new ConcurrentSkipListMap<>();
+    private final List<OpenGroup> openings = new CopyOnWriteArrayList<>();
     private final Restarts foundings = new Restarts();
     private volatile long sharing = -1;
     private volatile boolean isComplete;
     private volatile boolean isNew;
+    private boolean isStopping;
 
     /** Partitions that have not started. */
-    public NodePartitions(GroupCounts counts, Replicas maker) {
+    public NodePartitions(GroupCounts counts, Replicas maker, Optional<PeerNetwork> peers) {
+        this.placement = new NodePlacement(maker, peers);
         this.vertx = maker.vertx();
         this.context = vertx.getOrCreateContext();
         this.config = maker.config();
@@ -65,13 +78,16 @@ public final class NodePartitions {
      * has caught up.
      */
     public Future<Void> deploy() {
-        return found(config.money())
-                .onSuccess(
-                        done ->
-                                sharing =
-                                        vertx.setPeriodic(
-                                                SHARE_MILLIS,
-                                                timer -> replicas.forEach(HostedPartition::share)));
+        context.runOnContext(
+                nothing -> sharing = vertx.setPeriodic(SHARE_MILLIS, timer -> share()));
+        return placement.start(new Orders()).compose(done -> found(config.money()));
+    }
+
+    private void share() {
+        follow();
+        if (founded.containsKey(config.money()) && founded.get(config.money()).succeeded()) {
+            all.values().forEach(NodePartition::share);
+        }
     }
 
     /**
@@ -83,7 +99,7 @@ public final class NodePartitions {
                         () -> {
                             List<PartitionGroup> there = new ArrayList<>();
                             for (PartitionGroup group : config.groups().others()) {
-                                if (counts.isFounded(group)) {
+                                if (counts.isFounded(group) || isPlaced(group)) {
                                     there.add(group);
                                 }
                             }
@@ -171,40 +187,74 @@ public final class NodePartitions {
     }
 
     private Future<Void> deploy(PartitionGroup group) {
-        List<HostedPartition> own = maker.of(group);
-        own.forEach(replica -> replica.watch().whenBack(() -> align(group)));
-        replicas.addAll(own);
-        Future<String> all = Future.succeededFuture();
-        for (HostedPartition replica : own) {
-            all = all.compose(done -> replica.deploy());
+        List<NodePartition> own =
+                maker.of(group).stream()
+                        .map(verticle -> new NodePartition(context, verticle))
+                        .toList();
+        Future<String> deployed = Future.succeededFuture();
+        for (NodePartition partition : own) {
+            all.put(partition.verticle().settings().number(), partition);
+            deployed = deployed.compose(done -> partition.deploy());
         }
-        return all.compose(done -> host(group, own));
+        OpenGroup opening =
+                new OpenGroup(
+                        own,
+                        () -> {
+                            service.host(
+                                    group.name(),
+                                    own.stream().map(NodePartition::verticle).toList());
+                            align(group);
+                        });
+        return deployed.compose(
+                done -> {
+                    openings.add(opening);
+                    placement.agent().open(group.numbers());
+                    follow();
+                    return opening.known();
+                });
     }
 
-    /**
-     * Opens a group for requests once every partition is ready or has failed, and at least one is
-     * ready. Also completes if all have failed, so that other groups are not blocked.
-     */
-    private Future<Void> host(PartitionGroup group, List<HostedPartition> own) {
-        List<Future<Void>> ready = own.stream().map(HostedPartition::ready).toList();
-        List<Future<Void>> failed =
-                own.stream().map(replica -> replica.watch().failedOnce()).toList();
-        List<Future<Void>> known =
-                IntStream.range(0, own.size())
-                        .mapToObj(i -> Future.any(ready.get(i), failed.get(i)).<Void>mapEmpty())
-                        .toList();
-        Future<Void> hosted =
-                Future.all(known)
-                        .compose(done -> Future.any(ready))
-                        .map(
-                                done -> {
-                                    service.host(
-                                            group.name(),
-                                            own.stream().map(HostedPartition::partition).toList());
-                                    align(group);
-                                    return null;
-                                });
-        return Future.any(hosted, Future.all(failed)).mapEmpty();
+    private void start(int number, ReplicaPlacement seat) {
+        if (isStopping) {
+            return;
+        }
+        follow();
+        NodePartition partition = all.get(number);
+        PartitionGroup group = config.groups().having(number).orElseThrow();
+        HostedPartition replica =
+                maker.of(
+                        partition.verticle(),
+                        seat,
+                        cluster().placement().share(config.peers().node(), group.numbers()));
+        replica.watch().whenBack(() -> align(group));
+partition.start(replica, () -> openings.forEach(OpenGroup::look)).onSuccess(moved -> placement.delete(number)).onFailure(problem -> failed(number, problem));
+ }
+
+ private void failed(int number, Throwable problem) {
+  if (!isStopping) { placement.failed(number, problem); }
+    }
+
+    /** Takes the newest view, which may have groups that another node has created. */
+    private void follow() {
+        ClusterView view = cluster();
+        all.values().forEach(partition -> partition.follow(view));
+        openings.forEach(OpenGroup::look);
+        if (service.isOpen() && !isStopping) {
+            config.groups().others().stream().filter(this::isPlaced).forEach(this::foundOnce);
+        }
+    }
+
+    private boolean isPlaced(PartitionGroup group) {
+        return cluster().placement().of(group.first()).isPresent();
+    }
+
+    /** The cluster as this node sees it. Any thread. */
+    public ClusterView cluster() {
+        return placement.view();
+    }
+
+    public NodePlacement placement() {
+        return placement;
     }
 
     /** Brings shared tables up to date in a partition that was down while they changed. */
@@ -223,47 +273,70 @@ public final class NodePartitions {
                 .toList();
     }
 
-    /** The replica of a partition, if this node has one. Any thread. */
+    /** A partition of an existing group, with or without a replica here. Any thread. */
     public Optional<PartitionVerticle> partition(int number) {
-        return replicas.stream()
-                .map(HostedPartition::partition)
-                .filter(one -> one.settings().number() == number)
-                .findFirst();
+        return Optional.ofNullable(all.get(number)).map(NodePartition::verticle);
     }
 
     /** Transfers leadership of this node's partitions to nodes that are ready. */
     public Future<Void> handOver() {
-        return Future.join(replicas.stream().map(HostedPartition::handOver).toList()).mapEmpty();
+        placement.handOver();
+        return Future.join(replicas().map(HostedPartition::handOver).toList()).mapEmpty();
     }
 
     /** Removes {@code node} from all partitions led here; completes with those that it has left. */
-    public Future<List<String>> remove(String node) {
-        List<Future<Boolean>> removals =
-                replicas.stream().map(replica -> replica.remove(node)).toList();
-        return Future.all(removals)
+    Future<List<String>> remove(String node) {
+        Map<Integer, Future<Boolean>> removals = new TreeMap<>();
+        replicas()
+                .forEach(
+                        replica ->
+                                removals.put(
+                                        replica.watch().standing().partition(),
+                                        replica.remove(node)));
+        return Future.all(List.copyOf(removals.values()))
                 .map(
                         done ->
-                                IntStream.range(0, removals.size())
-                                        .filter(index -> removals.get(index).result())
-                                        .mapToObj(replicas::get)
-                                        .map(replica -> replica.partition().settings().number())
-                                        .map(number -> Integer.toString(number))
+                                removals.keySet().stream()
+                                        .filter(number -> removals.get(number).result())
+                                        .map(Object::toString)
                                         .toList());
     }
 
     /** Finishes what is in flight in all partitions and closes their logs. */
     public Future<Void> undeploy() {
-        vertx.cancelTimer(sharing);
-        Future<Void> all = Future.succeededFuture();
-        for (HostedPartition replica : replicas) {
-            all = all.compose(done -> replica.undeploy());
-        }
-        return all;
+        Promise<Void> stopped = Promise.promise();
+        context.runOnContext(
+                nothing -> {
+                    isStopping = true;
+                    vertx.cancelTimer(sharing);
+                    Future<Void> rest = Future.succeededFuture();
+                    for (NodePartition partition : all.values()) {
+                        rest = rest.compose(done -> partition.undeploy());
+                    }
+                    // The thread of the placement could not close Vert.x, which waits for it.
+                    rest.eventually(placement::stop)
+                            .onComplete(
+                                    result -> context.runOnContext(home -> stopped.handle(result)));
+                });
+        return stopped.future();
     }
 
-    /** The status of each replica, lowest partition first. Any thread. */
+    /** The status of each replica on this node, lowest partition first. Any thread. */
     public List<ReplicaStatus> standings() {
-        return replicas.stream().map(replica -> replica.watch().standing()).toList();
+        return replicas().map(replica -> replica.watch().standing()).toList();
+    }
+
+    /** The reason why a partition makes this node unready; failures come first. Any thread. */
+    public Optional<String> trouble() {
+        return Stream.concat(
+                        all.values().stream().filter(NodePartition::hasFailed),
+                        all.values().stream())
+                .flatMap(partition -> partition.trouble().stream())
+                .findFirst();
+    }
+
+    private Stream<HostedPartition> replicas() {
+        return all.values().stream().flatMap(partition -> partition.replica().stream());
     }
 
     /** The status of each replica in {@code group}. Any thread. */
@@ -275,26 +348,50 @@ public final class NodePartitions {
 
     /** The node that leads the first partition of a group, as far as is known here. Any thread. */
     public Optional<String> leader(GroupKind kind) {
-        return standings(config.groups().of(kind)).stream()
-                .findFirst()
-                .flatMap(ReplicaStatus::leader);
+        return leader(config.groups().of(kind).first());
+    }
+
+    /** The node that leads a partition, by the replica here or else by the reports. Any thread. */
+    public Optional<String> leader(int number) {
+        return Optional.ofNullable(all.get(number))
+                .flatMap(NodePartition::replica)
+                .flatMap(replica -> replica.watch().standing().leader())
+                .or(() -> cluster().isPlaced() ? cluster().leader(number) : Optional.empty());
     }
 
     /** The memory that the tables of all partitions hold, in bytes. Any thread. */
     public long tableBytes() {
-        return replicas.stream().mapToLong(replica -> replica.watch().tableBytes()).sum();
+        return replicas().mapToLong(replica -> replica.watch().tableBytes()).sum();
     }
 
     /** Whether a partition refuses writes because its tables have no memory left. Any thread. */
     public boolean isMemoryShort() {
-        return replicas.stream().anyMatch(replica -> replica.watch().headroom().isMemoryShort());
+        return headrooms().stream().anyMatch(Headroom::isMemoryShort);
+    }
+
+    /** The room of each replica on this node. Any thread. */
+    public List<Headroom> headrooms() {
+        return replicas().map(replica -> replica.watch().headroom()).toList();
     }
 
     /** The room of each replica in the group with this name. Any thread. */
     public List<Headroom> headrooms(String group) {
-        return replicas.stream()
-                .filter(replica -> replica.partition().settings().group().equals(group))
+        return all.values().stream()
+                .filter(partition -> partition.verticle().settings().group().equals(group))
+                .flatMap(partition -> partition.replica().stream())
                 .map(replica -> replica.watch().headroom())
                 .toList();
+    }
+
+    private final class Orders implements NodePlacement.Partitions {
+        @Override
+        public void start(int partition, ReplicaPlacement seat) {
+            context.runOnContext(nothing -> NodePartitions.this.start(partition, seat));
+        }
+
+        @Override
+        public void changed(ClusterView view) {
+            context.runOnContext(nothing -> follow());
+        }
     }
 }

@@ -4,11 +4,13 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.hosting.NodeResources;
 import io.windlass.edge.node.hosting.PartitionSettings;
+import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.hosting.Stalls;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.raft.ReplicaPlacement;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.config.PeerConfig;
@@ -42,10 +44,12 @@ public record Replicas(
         MeterRegistry registry,
         Predicate<String> isReachable,
         Consumer<String> onDiskFailure) {
-    /** Replicas that have not been deployed, lowest partition first. */
-    List<HostedPartition> of(PartitionGroup group) {
+    /** The partitions of a group without replicas, not deployed, lowest first. */
+    List<PartitionVerticle> of(PartitionGroup group) {
         List<Feature<?>> all = features(features, group.name());
-        return group.numbers().stream().map(number -> of(group, number, all)).toList();
+        return group.numbers().stream()
+                .map(number -> new PartitionVerticle(machine, config.partition(group, number, all)))
+                .toList();
     }
 
     /** Picks the features that live in a group out of all features of a node. */
@@ -59,14 +63,18 @@ public record Replicas(
         return all;
     }
 
-    private HostedPartition of(PartitionGroup group, int number, List<Feature<?>> own) {
+    /** A replica that has not been deployed, one of {@code share} of its group on this node. */
+    HostedPartition of(PartitionVerticle partition, ReplicaPlacement placement, int share) {
+        int number = partition.settings().number();
         PeerConfig peers = config.peers();
-        PartitionMeters meters = new PartitionMeters(registry, number, own);
-        PartitionSettings settings = config.partition(group, number, own);
+        PartitionMeters meters =
+                new PartitionMeters(registry, number, partition.settings().features());
+        PartitionSettings settings = config.replica(partition.settings(), placement, share);
         meters.watchSpace(settings.limits().state().tableBytes());
         return new HostedPartition(
                 vertx,
                 machine,
+                partition,
                 settings,
                 new Stalls(registry, number),
                 new PartitionWatch(

@@ -1,6 +1,7 @@
 package io.windlass.server.partitions;
 
 import io.windlass.kernel.log.DamagedLogException;
+import io.windlass.kernel.placement.PlacementFile;
 import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.ports.ReadableDisk;
@@ -59,12 +60,14 @@ public final class Restore {
     }
 
     /**
-     * Returns the cluster id of a data directory, which is the group id of its first partition.
-     * Empty if there is none or it is damaged; the partition reports damage when it starts.
+     * Returns the cluster id of a data directory: that of its placement, or else the group id of
+     * its first partition. Empty if there is none or it is damaged; the partition reports damage
+     * when it starts.
      */
     public static String cluster(ReadableDisk disk) throws IOException {
         try {
-            return ReplicaGroup.id(disk, directory(1)).orElse("");
+            String placed = PlacementFile.load(disk).cluster();
+            return placed.isEmpty() ? ReplicaGroup.id(disk, directory(1)).orElse("") : placed;
         } catch (DamagedLogException damaged) {
             return "";
         }

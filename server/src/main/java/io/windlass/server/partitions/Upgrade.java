@@ -10,6 +10,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.placement.Placement;
 import io.windlass.server.config.NodeConfig;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,9 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
         if ((peers.isPresent() || isSplit) && isNew(partitions)) {
             return retry(FormatFeature.NEWEST, vertx);
         }
+        if (partitions.cluster().isPlaced() && service.format().inUse() < Placement.FORMAT) {
+            return retry(Placement.FORMAT, vertx);
+        }
         return isSplit || config.ledger().isPresent() || config.businessEvents().isPresent()
                 ? retry(WALLET_FORMAT, vertx)
                 : Future.succeededFuture();
@@ -48,6 +52,7 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
     /** A node with a replaced disk is new as well, but has copied the history of the others. */
     private static boolean isNew(NodePartitions partitions) {
         return partitions.isNew()
+                && !partitions.standings().isEmpty()
                 && partitions.standings().stream()
                         .allMatch(replica -> replica.sequence() <= GENESIS_EVENTS);
     }

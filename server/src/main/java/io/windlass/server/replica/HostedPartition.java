@@ -10,10 +10,13 @@ import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.hosting.Pinning;
 import io.windlass.edge.node.hosting.Stalls;
+import io.windlass.kernel.raft.RaftConsensus;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
-/** One partition of a node with its threads, from start to stop. */
+/** One replica with its threads, from its start until it stops or moves to another node. */
 public final class HostedPartition {
     private static final long AGAIN_MILLIS = 50;
     private static final long LOOK_MILLIS = 5;
@@ -30,13 +33,16 @@ public final class HostedPartition {
     private final PartitionVerticle partition;
     private final PartitionWatch watch;
     private final PreferredLeader preference;
+    private final PartitionSettings settings;
+    private final List<String> threads = new CopyOnWriteArrayList<>();
     private final ReplicaLag lag = new ReplicaLag();
-    private Future<String> deployed = Future.failedFuture("it has not been deployed");
+    private volatile boolean hasEnded;
 
-    /** Creates the partition without deploying it. */
+    /** Creates a replica of {@code partition} without deploying it. */
     public HostedPartition(
             Vertx vertx,
             NodeResources machine,
+            PartitionVerticle partition,
             PartitionSettings settings,
             Stalls stalls,
             PartitionWatch watch,
@@ -45,7 +51,8 @@ public final class HostedPartition {
         this.number = settings.number();
         this.raft = new LoopVerticle(machine.pinning());
         this.stalls = stalls;
-        this.partition = new PartitionVerticle(machine, raft, reader, history, settings, watch);
+        this.partition = partition;
+        this.settings = settings;
         this.watch = watch;
         this.preference = preference;
         watch.whenStopped(this::startAgain);
@@ -56,28 +63,31 @@ public final class HostedPartition {
         vertx.setTimer(pause.toMillis(), timer -> partition.restart());
     }
 
-    public PartitionVerticle partition() {
-        return partition;
-    }
-
     public PartitionWatch watch() {
         return watch;
     }
 
     /** Begins recovery. */
-    public Future<String> deploy() {
+    Future<Void> deploy() {
         watch.show(lag);
-        deployed =
-                deployLoop(raft, "raft-" + number)
-                        .compose(done -> deployLoop(stalls, "raft-" + number))
-                        .compose(done -> deployLoop(reader, "reader-" + number))
-                        .compose(done -> deployLoop(history, "history-" + number))
-                        .compose(done -> vertx.deployVerticle(partition));
-        return deployed;
+        return deployLoop(raft, "raft-" + number)
+                .compose(done -> deployLoop(stalls, "raft-" + number))
+                .compose(done -> deployLoop(reader, "reader-" + number))
+                .compose(done -> deployLoop(history, "history-" + number))
+                .compose(
+                        done ->
+                                partition.attach(
+                                        new PartitionVerticle.Replica(
+                                                raft,
+                                                reader,
+                                                history,
+                                                settings,
+                                                watch,
+                                                RaftConsensus::new)));
     }
 
     /** Completes when the partition has a leader and this replica has caught up. */
-    public Future<Void> ready() {
+    Future<Void> ready() {
         Promise<Void> caughtUp = Promise.promise();
         return watch.decided()
                 .compose(
@@ -118,19 +128,28 @@ public final class HostedPartition {
         return out.future();
     }
 
-    /** Call once a second: measures replica lag and hands leadership to the preferred node. */
-    public void share() {
+    /**
+     * Call once a second: measures replica lag and hands leadership to the preferred node.
+     *
+     * @param preferred the node that the placement names, if there is one
+     */
+    void share(Optional<String> preferred) {
+        preferred.ifPresent(preference::prefer);
         watch.look();
-        if (watch.standing().role() != ReplicaStatus.Role.RECOVERING) {
+        if (watch.standing().role() != ReplicaStatus.Role.RECOVERING && partition.isLocal()) {
             lag.measure(partition);
         }
         preference.look(watch.standing()).ifPresent(node -> partition.handOver(Optional.of(node)));
     }
 
-    /** Finishes what is in flight and closes the log. */
-    public Future<Void> undeploy() {
-        return deployed.transform(
-                id -> id.succeeded() ? vertx.undeploy(id.result()) : Future.succeededFuture());
+    /** Ends a replica that has moved away; completes when none of its threads touches a file. */
+    Future<Void> end() {
+        hasEnded = true;
+        return partition
+                .detach()
+                .compose(done -> Future.all(threads.stream().map(vertx::undeploy).toList()))
+                .onSuccess(done -> watch.close())
+                .mapEmpty();
     }
 
     private void catchUp(Promise<Void> caughtUp) {
@@ -138,14 +157,14 @@ public final class HostedPartition {
                 isAllHere -> {
                     if (isAllHere) {
                         caughtUp.complete();
-                    } else {
+                    } else if (!hasEnded) {
                         vertx.setTimer(AGAIN_MILLIS, timer -> catchUp(caughtUp));
                     }
                 });
     }
 
-    /** The threads of a partition outlive it, until Vert.x itself is closed. */
+    /** When the node stops, the threads outlive the replica until Vert.x itself is closed. */
     private Future<String> deployLoop(Deployable loop, String name) {
-        return vertx.deployVerticle(loop, LoopVerticle.oneThread(name));
+        return vertx.deployVerticle(loop, LoopVerticle.oneThread(name)).onSuccess(threads::add);
     }
 }

@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
  *
  * @param cause what was thrown
  */
-record PartitionFailure(Throwable cause) {
+public record PartitionFailure(Throwable cause) {
     private static final Pattern NO_SPACE =
             Pattern.compile("No space left on device|Disk quota exceeded|the disk is full");
 
     /** Wraps {@code thrown}, unwrapping an {@code UncheckedIOException}. */
-    static PartitionFailure of(Throwable thrown) {
+    public static PartitionFailure of(Throwable thrown) {
         return new PartitionFailure(
                 thrown instanceof UncheckedIOException wrapped ? wrapped.getCause() : thrown);
     }
@@ -26,7 +26,7 @@ record PartitionFailure(Throwable cause) {
      * on it, and a start from the log would fail or lose something. After everything else a
      * partition can start again.
      */
-    boolean isOfDisk() {
+    public boolean isOfDisk() {
         return cause instanceof IOException && !isOutOfFiles() && !isOutOfSpace();
     }
 
@@ -47,7 +47,7 @@ record PartitionFailure(Throwable cause) {
     }
 
     /** The cause in plain words, with the advice for an operator if there is any. */
-    String words() {
+    public String words() {
         if (cause instanceof DamagedLogException damaged) {
             return damaged.getMessage();
         }

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.search.Search;
 import io.windlass.edge.listener.AnswerTimes;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.rule.MessageType;
@@ -126,6 +127,11 @@ public final class PartitionMeters {
         gauge("windlass_writable", () -> isWritable ? 1 : 0)
                 .description("0 while the partition refuses writes because the disk is full")
                 .register(registry);
+    }
+
+    /** Removes all meters of the partition, whose replica has left this node. */
+    void close() {
+        Search.in(registry).tag("partition", number).meters().forEach(registry::remove);
     }
 
     /** Registers the replica lag gauge. */

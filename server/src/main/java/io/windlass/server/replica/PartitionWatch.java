@@ -7,10 +7,10 @@ import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.partition.Headroom;
-import io.windlass.kernel.partition.PartitionObserver;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.raft.DivergedException;
 import io.windlass.kernel.raft.FilesReplacedException;
+import io.windlass.kernel.raft.ReplicaRemovedException;
 import io.windlass.server.progress.ProgressBar;
 import java.time.Duration;
 import java.util.Locale;
@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Observes one partition: recovery progress, meters, readiness and failures. */
-public final class PartitionWatch implements PartitionObserver {
+public final class PartitionWatch extends FileNews {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionWatch.class);
 
     private static final Duration FULL_DISK_PAUSE = Duration.ofSeconds(8);
@@ -37,6 +37,7 @@ public final class PartitionWatch implements PartitionObserver {
     private final Restarts restarts = new Restarts();
     private final Promise<Void> decided = Promise.promise();
     private final Promise<Void> failed = Promise.promise();
+    private final Promise<Void> removed = Promise.promise();
     private Consumer<Duration> onStopped = pause -> {};
     private Runnable onBack = () -> {};
     private Optional<PartitionFailure> lastFailure = Optional.empty();
@@ -54,6 +55,7 @@ public final class PartitionWatch implements PartitionObserver {
             PartitionMeters meters,
             MemoryPool tables,
             Consumer<String> onDiskFailure) {
+        super(partition);
         this.node = node;
         this.partition = partition;
         this.leaders = new LeaderNews(partition);
@@ -80,6 +82,17 @@ public final class PartitionWatch implements PartitionObserver {
     /** Completes when it fails for the first time and is going to be started again. */
     public Future<Void> failedOnce() {
         return failed.future();
+    }
+
+    /** Completes when the replica has stopped because its group has let it go. */
+    Future<Void> removed() {
+        return removed.future();
+    }
+
+    /** Gives back the memory and the meters of a replica that has ended for good. */
+    void close() {
+        memory(0);
+        meters.close();
     }
 
     /** Sets the callback that schedules a restart; it runs on the partition's loop. */
@@ -157,11 +170,6 @@ public final class PartitionWatch implements PartitionObserver {
     }
 
     @Override
-    public void logNotEnded(Exception why) {
-        LOG.warn("partition {} keeps its old events for now: {}", partition, why.toString());
-    }
-
-    @Override
     public void segmentsChecked(int damaged) {
         meters.damagedSegments(damaged);
     }
@@ -169,38 +177,6 @@ public final class PartitionWatch implements PartitionObserver {
     @Override
     public void keptChecked(int damaged) {
         meters.damagedKeptFiles(damaged);
-    }
-
-    @Override
-    public void sealed(int rows, long sequence, long nanos) {
-        LOG.info(
-                "{}",
-                String.format(
-                        Locale.ROOT,
-                        "partition %d put %d ids up to %d:%d into a file in %.3f s",
-                        partition,
-                        rows,
-                        partition,
-                        sequence,
-                        nanos / NANOS_PER_SECOND));
-    }
-
-    @Override
-    public void sealingFailed(Exception why) {
-        LOG.warn("partition {} keeps old ids in memory for now: {}", partition, why.toString());
-    }
-
-    @Override
-    public void finalFileMade(String path) {
-        LOG.info("partition {} wrote {}", partition, path);
-    }
-
-    @Override
-    public void finalFileFailed(Exception why) {
-        LOG.warn(
-                "partition {} could not write a file and will retry: {}",
-                partition,
-                why.toString());
     }
 
     /** To be called once a second: logs if the partition has had no leader for long. */
@@ -342,6 +318,10 @@ public final class PartitionWatch implements PartitionObserver {
      */
     @Override
     public void failed(Throwable cause) {
+        if (cause instanceof ReplicaRemovedException) {
+            removed.tryComplete();
+            return;
+        }
         if (cause instanceof DivergedException) {
             standing = standing.quarantined();
             LOG.error(

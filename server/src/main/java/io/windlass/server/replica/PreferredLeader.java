@@ -5,8 +5,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Balances leadership by assigning partitions to nodes round-robin, in name order. Another leader
- * hands over once the preferred node has been reachable for 5 s.
+ * Balances leadership. The placement names the preferred node; without one, partitions go to the
+ * nodes round-robin, in name order. Another leader hands over once the preferred node has been
+ * reachable for 5 s.
  *
  * <p>If the preferred node gave up leadership while running, for example at an operator's request,
  * the wait is 300 s. Used on one event loop.
@@ -19,7 +20,7 @@ public final class PreferredLeader {
     static final int PEACE_LOOKS = 300;
 
     private final String self;
-    private final String preferred;
+    private String preferred;
     private final Predicate<String> isReachable;
     private int patience = STEADY_LOOKS;
     private int looks;
@@ -35,6 +36,15 @@ public final class PreferredLeader {
         this.self = self;
         this.preferred = nodes.stream().sorted().toList().get((partition - 1) % nodes.size());
         this.isReachable = isReachable;
+    }
+
+    /** Follows the placement. */
+    void prefer(String node) {
+        if (!node.equals(preferred)) {
+            preferred = node;
+            patience = STEADY_LOOKS;
+            looks = 0;
+        }
     }
 
     /** Call once a second; returns the node to hand leadership to, if that is due. */

@@ -300,11 +300,6 @@ final class JoinedNode implements AutoCloseable {
         }
 
         @Override
-        public Future<Document> remove(String node) {
-            return Future.succeededFuture(out -> {});
-        }
-
-        @Override
         public Future<Answer> raiseFormat() {
             return Future.succeededFuture(Answer.done(out -> {}));
         }

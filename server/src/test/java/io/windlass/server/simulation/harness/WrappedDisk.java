@@ -58,6 +58,11 @@ public class WrappedDisk implements Disk {
     }
 
     @Override
+    public void deleteTree(String directory) throws IOException {
+        disk.deleteTree(directory);
+    }
+
+    @Override
     public boolean hasRoom(long bytes) throws IOException {
         return disk.hasRoom(bytes);
     }

@@ -7,7 +7,9 @@ public enum PeerLink {
     SIGNALS(0),
     LOCATIONS(-1),
     SAMPLES(-2),
-    METRICS_API(-3);
+    METRICS_API(-3),
+    PLACEMENT(-4),
+    PLACEMENT_LOG(-5);
 
     private final int number;
 

@@ -141,6 +141,11 @@ public final class PeerNetwork implements PeerCalls {
         data.set(id);
     }
 
+    /** The cluster id of this node's data; empty for no data. */
+    public String ownData() {
+        return data.get();
+    }
+
     /** The cluster id of each peer's data, as last reported; empty for a peer without data. */
     public Map<String, String> data() {
         Map<String, String> all = new TreeMap<>();

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +39,23 @@ final class Directories {
         } catch (IOException | UnsupportedOperationException e) {
             LOG.warn("other users may be able to read {}: {}", directory, e.toString());
         }
+    }
+
+    /** Deletes a directory and everything below it, if it exists. */
+    static void delete(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return;
+        }
+        // The link may lead to another disk, such as that of the archive.
+        Path real = directory.toRealPath();
+        try (Stream<Path> all = Files.walk(real)) {
+            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                if (!path.equals(real) || !Files.isSymbolicLink(directory)) {
+                    Files.delete(path);
+                }
+            }
+        }
+        sync(Files.exists(real) ? real : real.getParent());
     }
 
     /** Creates a directory and any missing parents, syncing each new entry. */

@@ -161,6 +161,15 @@ public final class FileDisk implements Disk, Closeable {
         remove(path, false);
     }
 
+    @Override
+    public void deleteTree(String directory) throws IOException {
+        Path top = FileNames.file(root, directory);
+        Invariant.hold(
+                openFiles.keySet().stream().noneMatch(file -> file.startsWith(top)),
+                "a file is open in " + directory);
+        Directories.delete(top);
+    }
+
     private void remove(String path, boolean mayReuse) throws IOException {
         Path file = FileNames.file(root, path);
         Invariant.hold(

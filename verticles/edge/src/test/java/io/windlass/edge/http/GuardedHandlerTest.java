@@ -47,6 +47,17 @@ class GuardedHandlerTest {
     }
 
     @Test
+    void onlyOperatorsRebalanceAndAMisspelledDryRunMovesNothing() throws Exception {
+        String rebalance = "POST /v1/cluster/rebalance";
+        assertEquals(200, send("GET /v1/cluster", key(reader)).status());
+        assertEquals(403, send(rebalance, key(reader)).status());
+        assertEquals("{\"dry\":false}", send(rebalance, key(operator)).body());
+        assertEquals("{\"dry\":true}", send(rebalance + "?dry_run=true", key(operator)).body());
+        assertEquals(400, send(rebalance + "?dry-run=true", key(operator)).status());
+        assertEquals(400, send(rebalance + "?dry_run=1", key(operator)).status());
+    }
+
+    @Test
     void onlyOperatorsRemoveANode() throws Exception {
         String remove = "POST /v1/cluster/remove?node=3";
         assertEquals(403, send(remove, key(reader)).status());

@@ -16,6 +16,7 @@ import io.windlass.edge.access.Quota;
 import io.windlass.edge.access.RefusedCredentials;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.http.pages.Asset;
+import io.windlass.edge.http.pages.ClusterRoutes;
 import io.windlass.edge.http.pages.NodeStatus;
 import io.windlass.edge.listener.OpenConnections;
 import io.windlass.kernel.answer.Answer;
@@ -84,12 +85,27 @@ public final class ServerFixture implements AutoCloseable {
             return Future.succeededFuture(out -> out.text("leader", "2"));
         }
 
+        /** One of the nodes is missing as long as this one is in trouble. */
         @Override
-        public Future<Document> remove(String node) {
-            return Future.succeededFuture(out -> out.text("node", node));
+        public ClusterRoutes cluster() {
+            return new ClusterRoutes() {
+                @Override
+                public Document state() {
+                    return out -> out.number("format", 1);
+                }
+
+                @Override
+                public Future<Answer> rebalance(boolean isDryRun) {
+                    return Future.succeededFuture(Answer.done(out -> out.flag("dry", isDryRun)));
+                }
+
+                @Override
+                public Future<Answer> remove(String node) {
+                    return Future.succeededFuture(Answer.done(out -> out.text("node", node)));
+                }
+            };
         }
 
-        /** One of the nodes is missing as long as this one is in trouble. */
         @Override
         public Future<Answer> raiseFormat() {
             return Future.succeededFuture(

@@ -52,6 +52,12 @@ public interface Disk extends ReadableDisk {
      */
     void delete(String path) throws IOException;
 
+    /**
+     * Removes a directory with everything below it; nobody may write there. Durable when the call
+     * returns; after a crash in the middle any of the files may be left.
+     */
+    void deleteTree(String directory) throws IOException;
+
     /** Like {@link #delete}, but readers that have the file open still see its content. */
     default void unlink(String path) throws IOException {
         delete(path);

@@ -45,6 +45,11 @@ record AppendHead(long previous, int previousTerm, long commitIndex, long query,
         return new AppendHead(previous, previousTerm, 0, query, flow);
     }
 
+    /** Returns a copy whose commit index is at least {@code index}. */
+    AppendHead committing(long index) {
+        return new AppendHead(previous, previousTerm, Math.max(commitIndex, index), query, flow);
+    }
+
     /** Returns a copy with another previous entry. */
     AppendHead behind(long index, int term) {
         return new AppendHead(index, term, commitIndex, query, flow);

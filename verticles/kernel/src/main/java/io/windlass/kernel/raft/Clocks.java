@@ -7,6 +7,7 @@ import io.windlass.kernel.raft.Envelope.Kind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Compares the wall clocks of the group's nodes. The leader timestamps events, so a member with a
@@ -31,7 +32,7 @@ final class Clocks {
     private static final long APART_NANOS = 6_000_000_000L;
 
     private final String self;
-    private final List<String> nodes;
+    private final Supplier<List<String>> others;
     private final Clock clock;
     private final ReplicaLink link;
     private final RaftTasks tasks;
@@ -49,13 +50,13 @@ final class Clocks {
      */
     Clocks(
             String self,
-            List<String> nodes,
+            Supplier<List<String>> others,
             Clock clock,
             ReplicaLink link,
             RaftTasks tasks,
             Runnable onWrong) {
         this.self = self;
-        this.nodes = nodes;
+        this.others = others;
         this.clock = clock;
         this.link = link;
         this.tasks = tasks;
@@ -64,11 +65,9 @@ final class Clocks {
 
     /** Broadcasts the time now and then once per period. */
     void begin() {
-        for (String node : nodes) {
-            if (!node.equals(Member.node(self))) {
-                Envelope envelope = new Envelope(Kind.TIME, self, "");
-                link.send(node, List.of(envelope.open(8).u64(clock.epochNanos()).toBytes()));
-            }
+        for (String node : others.get()) {
+            Envelope envelope = new Envelope(Kind.TIME, self, "");
+            link.send(node, List.of(envelope.open(8).u64(clock.epochNanos()).toBytes()));
         }
         long now = clock.monotonicNanos();
         heard.values().removeIf(last -> now - last.atNanos() > KEPT_NANOS);

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Compares the state digests of all members at the same position, to detect divergence. A member
@@ -23,13 +24,13 @@ final class Digests {
     private static final int POSITIONS_MAX = 1_000;
 
     private final String self;
-    private final List<String> nodes;
+    private final Supplier<List<String>> others;
     private final ReplicaLink link;
     private final TreeMap<Long, Map<String, Long>> heard = new TreeMap<>();
 
-    Digests(String self, List<String> nodes, ReplicaLink link) {
+    Digests(String self, Supplier<List<String>> others, ReplicaLink link) {
         this.self = self;
-        this.nodes = nodes;
+        this.others = others;
         this.link = link;
     }
 
@@ -42,9 +43,7 @@ final class Digests {
                         .u64(digest)
                         .u32(Snapshots.FORMAT)
                         .toBytes();
-        nodes.stream()
-                .filter(node -> !node.equals(Member.node(self)))
-                .forEach(node -> link.send(node, List.of(message)));
+        others.get().forEach(node -> link.send(node, List.of(message)));
         return add(Member.node(self), sequence, digest);
     }
 
@@ -69,6 +68,7 @@ final class Digests {
     }
 
     private boolean isOfMost(Map<String, Long> digests, Long digest) {
-        return digests.values().stream().filter(digest::equals).count() > nodes.size() / 2;
+        return digests.values().stream().filter(digest::equals).count()
+                > Math.max(digests.size(), others.get().size() + 1) / 2;
     }
 }

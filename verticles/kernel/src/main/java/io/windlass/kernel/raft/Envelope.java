@@ -39,7 +39,9 @@ record Envelope(Kind kind, String sender, String receiver) {
         EXPIRED(17),
         /** See {@link Fetcher}. */
         FETCH(18),
-        FETCHED(19);
+        FETCHED(19),
+        /** See {@link Departure}. */
+        REMOVED(20);
 
         private final int code;
 

@@ -46,7 +46,7 @@ final class FileExchange implements Closeable {
         LogFeed feed = open.add(new LogFeed(world.disk(), settings.log(), Donor.PIECE_BYTES_MAX));
         this.donor = new Donor(self, world, settings.log(), feed);
         this.incoming = new IncomingState(world.disk(), settings.log());
-        this.transfer = new StateTransfer(incoming, fetcher, loop, onCopied);
+        this.transfer = new StateTransfer(incoming, fetcher, loop, settings::pauseNanos, onCopied);
     }
 
     void serve(Envelope envelope, Source request, CommittedEnd end) {

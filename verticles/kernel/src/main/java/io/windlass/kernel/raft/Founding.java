@@ -5,6 +5,7 @@ import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.raft.Envelope.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +29,16 @@ import java.util.function.Consumer;
  * <p>A promise is bound to one incarnation of the first node, so a late message from an earlier
  * incarnation that lost its disk during founding is ignored.
  *
+ * <p>With a placement only the nodes that it names take part, and only until it says that the group
+ * exists.
+ *
  * <p>Used on the Raft loop.
  */
 final class Founding {
     private static final long PERIOD_NANOS = 50_000_000L;
 
     private final String self;
-    private final List<String> nodes;
+    private final RaftSettings settings;
     private final ReplicaLink link;
     private final RaftTasks tasks;
     private final Consumer<GroupMembers> onFounded;
@@ -44,17 +48,17 @@ final class Founding {
 
     /**
      * @param self the id of this member
-     * @param nodes the names of all nodes that found the group, this one among them
+     * @param settings names the nodes that found the group
      * @param onFounded called once with the founders
      */
     Founding(
             String self,
-            List<String> nodes,
+            RaftSettings settings,
             ReplicaLink link,
             RaftTasks tasks,
             Consumer<GroupMembers> onFounded) {
         this.self = self;
-        this.nodes = nodes;
+        this.settings = settings;
         this.link = link;
         this.tasks = tasks;
         this.onFounded = onFounded;
@@ -70,15 +74,11 @@ final class Founding {
         if (founders.isPresent()) {
             return;
         }
-        if (nodes.size() == 1) {
+        if (settings.founders().equals(List.of(settings.node()))) {
             found(GroupMembers.founders(List.of(self)));
             return;
         }
-        for (String node : nodes) {
-            if (!node.equals(Member.node(self))) {
-                send(Kind.UNFOUNDED, node, "");
-            }
-        }
+        settings.others().forEach(node -> send(Kind.UNFOUNDED, node, ""));
         tasks.after(PERIOD_NANOS, this::begin);
     }
 
@@ -92,9 +92,12 @@ final class Founding {
             }
         } else if (founders.isPresent()) {
             tell(sender, founders.get());
+        } else if (!settings.founders()
+                .containsAll(List.of(settings.node(), Member.node(sender)))) {
+            return;
         } else if (envelope.kind() == Kind.PROMISED) {
             promised(sender);
-        } else if (Member.node(sender).equals(first())) {
+        } else if (first().equals(Optional.of(Member.node(sender)))) {
             founder = Optional.of(sender);
             send(Kind.PROMISED, Member.node(sender), sender);
         }
@@ -106,12 +109,15 @@ final class Founding {
      */
     private boolean isPromised(String sender, GroupMembers those) {
         return founder.isEmpty()
+                || settings.founders().isEmpty()
                 || founder.get().equals(sender)
                 || those.all().contains(founder.get());
     }
 
     private void promised(String sender) {
+        List<String> nodes = settings.founders();
         promised.put(Member.node(sender), sender);
+        promised.keySet().retainAll(nodes);
         if (promised.size() == nodes.size() - 1) {
             List<String> all = new ArrayList<>(promised.values());
             all.add(self);
@@ -127,8 +133,8 @@ final class Founding {
         onFounded.accept(those);
     }
 
-    private String first() {
-        return Collections.min(nodes);
+    private Optional<String> first() {
+        return settings.founders().stream().min(Comparator.naturalOrder());
     }
 
     private void tell(String member, GroupMembers those) {

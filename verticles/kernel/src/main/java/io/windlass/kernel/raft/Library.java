@@ -47,16 +47,12 @@ record Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks) {
         return world.link();
     }
 
-    Membership membership(String self) {
-        return new Membership(self, settings, link(), tasks);
-    }
-
     Digests digests(String self) {
-        return new Digests(self, settings.nodes(), link());
+        return new Digests(self, settings::others, link());
     }
 
     Clocks clocks(String self, Runnable onWrong) {
-        return new Clocks(self, settings.nodes(), world.clock(), link(), tasks, onWrong);
+        return new Clocks(self, settings::others, world.clock(), link(), tasks, onWrong);
     }
 
     SilentLeader silentLeader(Leadership leadership, Runnable onSilence) {

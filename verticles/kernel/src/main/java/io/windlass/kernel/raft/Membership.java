@@ -6,15 +6,24 @@ import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
 import io.microraft.report.RaftGroupMembers;
 import io.microraft.report.RaftNodeReport;
+import io.windlass.base.wire.Source;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.raft.Envelope.Kind;
+import io.windlass.kernel.raft.ReplicaPlacement.Lead;
+import io.windlass.kernel.raft.ReplicaPlacement.Wanted;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
- * Adds members to a running group. A member without a vote broadcasts JOIN periodically, and the
- * leader takes one step per request:
+ * Changes the members of a running group, one at a time. A member without a vote broadcasts JOIN
+ * (its applied index u64) periodically, and the leader takes one step per request:
  *
  * <pre>
  *   its node had another member, on a disk that is gone   -> that one is removed
@@ -25,6 +34,10 @@ import java.util.function.Consumer;
  * <p>The old member is removed first because MicroRaft allows at most two learners; a node that
  * lost its disk repeatedly could otherwise never rejoin.
  *
+ * <p>With a {@link ReplicaPlacement} the leader admits only wanted nodes, and removes the other
+ * members once all wanted ones vote. A stale placement therefore costs a move, never a copy. See
+ * {@link Departure} for the end of a removed member.
+ *
  * <p>Used on the Raft loop.
  */
 final class Membership {
@@ -34,36 +47,67 @@ final class Membership {
     private static final int LACKING_MAX = 100;
 
     private final String self;
-    private final List<String> nodes;
+    private final RaftSettings settings;
     private final ReplicaLink link;
     private final RaftTasks tasks;
+    private final Leadership leadership;
+    private final Departure departure;
+    private final LongSupplier applied;
+    private final Runnable handOver;
+    private boolean wasDeciding;
 
-    Membership(String self, RaftSettings settings, ReplicaLink link, RaftTasks tasks) {
+    /**
+     * @param applied the newest index that this member has applied
+     * @param handOver gives the lead to another member
+     */
+    Membership(
+            String self,
+            Library library,
+            Leadership leadership,
+            Departure departure,
+            LongSupplier applied,
+            Runnable handOver) {
         this.self = self;
-        this.nodes = settings.nodes();
-        this.link = link;
-        this.tasks = tasks;
+        this.settings = library.settings();
+        this.link = library.link();
+        this.tasks = library.tasks();
+        this.leadership = leadership;
+        this.departure = departure;
+        this.applied = applied;
+        this.handOver = handOver;
     }
 
-    /** Asks to join as long as this member has no vote. */
+    /** Asks to join as long as this member has no vote, or may have been removed. */
     void ask(RaftNode node) {
         if (node.getStatus() == RaftNodeStatus.TERMINATED) {
             return;
         }
-        if (!hasVote(node)) {
-            byte[] message = new Envelope(Kind.JOIN, self, "").open(0).toBytes();
-            nodes.stream()
-                    .filter(name -> !name.equals(Member.node(self)))
-                    .forEach(name -> link.send(name, List.of(message)));
+        if (leadership.decides()) {
+            lead(node);
+        } else if (!hasVote(node) || mayBeRemoved()) {
+            byte[] message =
+                    new Envelope(Kind.JOIN, self, "").open(8).u64(applied.getAsLong()).toBytes();
+            settings.others().forEach(name -> link.send(name, List.of(message)));
         }
         tasks.after(PERIOD_NANOS, () -> ask(node));
     }
 
+    /** Reports a change of leadership at once. Called after each batch of tasks. */
+    void look(RaftNode node) {
+        if (leadership.decides() && !wasDeciding) {
+            wasDeciding = true;
+            tasks.enter(() -> lead(node));
+        } else if (!leadership.leads() && wasDeciding) {
+            wasDeciding = false;
+            settings.placement().leads(Optional.empty());
+        }
+    }
+
     /** Takes the next step for a member that asks, if this one leads and no change is under way. */
-    void step(RaftNode node, String member) {
-        RaftConsensus.watch(
-                node.getReport().thenAccept(answer -> step(node, answer.getResult(), member)),
-                problem -> {});
+    void step(RaftNode node, String member, Source request) {
+        // The first two releases send no index.
+        long has = request.remaining() > 0 ? request.u64() : Long.MAX_VALUE;
+        inspect(node, report -> step(node, report, member, has));
     }
 
     /**
@@ -93,32 +137,138 @@ final class Membership {
         return votes(node.getCommittedMembers(), new Member(self));
     }
 
-    private static void step(RaftNode node, RaftNodeReport report, String id) {
+    /** The leader stops sending to a member as soon as it appends the member's removal. */
+    private boolean mayBeRemoved() {
+        return settings.placement()
+                .wanted()
+                .filter(
+                        wanted ->
+                                leadership.leader().isEmpty()
+                                        || !wanted.nodes().contains(settings.node()))
+                .isPresent();
+    }
+
+    private void inspect(RaftNode node, Consumer<RaftNodeReport> reader) {
+        RaftConsensus.watch(
+                node.getReport()
+                        .thenAccept(
+                                answer -> {
+                                    if (leadership.decides()) {
+                                        reader.accept(answer.getResult());
+                                    }
+                                }),
+                problem -> {});
+    }
+
+    private void step(RaftNode node, RaftNodeReport report, String id, long has) {
         if (report.getStatus() != RaftNodeStatus.ACTIVE) {
             return;
         }
         RaftGroupMembers members = report.getCommittedMembers();
         RaftEndpoint member = new Member(id);
+        Optional<Wanted> wanted = settings.placement().wanted();
+        boolean isWanted = wanted.isEmpty() || wanted.get().nodes().contains(node(member));
+        if (wanted.isPresent()
+                && !members.getMembers().contains(member)
+                && (has > 0 || !isWanted)) {
+            departure.announce(id, report.getTerm().getTerm(), report.getLog().getCommitIndex());
+        } else if (isWanted) {
+            admit(node, report, member, has);
+        }
+    }
+
+    private static void admit(RaftNode node, RaftNodeReport report, RaftEndpoint member, long has) {
+        RaftGroupMembers members = report.getCommittedMembers();
         Optional<RaftEndpoint> earlier =
                 members.getMembers().stream()
-                        .filter(other -> node(other).equals(Member.node(id)))
+                        .filter(other -> node(other).equals(node(member)))
                         .filter(other -> !other.equals(member))
                         .findFirst();
         if (earlier.isPresent()) {
             change(node, earlier.get(), MembershipChangeMode.REMOVE_MEMBER);
         } else if (!members.getMembers().contains(member)) {
             change(node, member, MembershipChangeMode.ADD_LEARNER);
-        } else if (!votes(members, member) && isNear(report, member)) {
+        } else if (!votes(members, member)
+                && has >= members.getLogIndex()
+                && isNear(report, member)) {
             change(node, member, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
         }
     }
 
+    private void lead(RaftNode node) {
+        inspect(
+                node,
+                report -> {
+                    Lead lead = describe(report);
+                    settings.placement().leads(Optional.of(lead));
+                    if (report.getStatus() == RaftNodeStatus.ACTIVE) {
+                        settings.placement()
+                                .wanted()
+                                .ifPresent(wanted -> shed(node, report, wanted, lead));
+                    }
+                });
+    }
+
+    private static Lead describe(RaftNodeReport report) {
+        RaftGroupMembers members = report.getCommittedMembers();
+        long entries = Math.max(1, report.getLog().getLastLogOrSnapshotIndex());
+        List<String> voters = new ArrayList<>();
+        SortedMap<String, Integer> learners = new TreeMap<>();
+        for (RaftEndpoint member : members.getMembers()) {
+            if (votes(members, member)) {
+                voters.add(node(member));
+            } else {
+                learners.put(node(member), (int) (100 * matched(report, member) / entries));
+            }
+        }
+        return new Lead(report.getTerm().getTerm(), voters.stream().sorted().toList(), learners);
+    }
+
+    /** Removes one member that is not wanted: learners first, then the furthest behind. */
+    private void shed(RaftNode node, RaftNodeReport report, Wanted wanted, Lead lead) {
+        RaftGroupMembers members = report.getCommittedMembers();
+        Optional<RaftEndpoint> surplus =
+                members.getMembers().stream()
+                        .filter(
+                                one ->
+                                        !wanted.nodes().contains(node(one))
+                                                && !one.getId().equals(self))
+                        .min(
+                                Comparator.<RaftEndpoint, Boolean>comparing(
+                                                one -> votes(members, one))
+                                        .thenComparingLong(one -> matched(report, one)));
+        boolean isReplaced = lead.voters().containsAll(wanted.nodes());
+        if (surplus.isPresent()) {
+            if (!votes(members, surplus.get())
+                    || (isReplaced && worksWithout(report, surplus.get()))) {
+                change(node, surplus.get(), MembershipChangeMode.REMOVE_MEMBER);
+            }
+        } else if (isReplaced && !wanted.nodes().contains(settings.node())) {
+            handOver.run();
+        }
+    }
+
+    /** Whether most of the other voters are connected and have nearly everything. */
+    private boolean worksWithout(RaftNodeReport report, RaftEndpoint member) {
+        Collection<RaftEndpoint> voters = report.getCommittedMembers().getVotingMembers();
+        long followers =
+                voters.stream()
+                        .filter(one -> !one.equals(member) && !one.getId().equals(self))
+                        .filter(one -> link.isReachable(node(one)) && isNear(report, one))
+                        .count();
+        return 1 + followers > (voters.size() - 1) / 2;
+    }
+
     private static boolean isNear(RaftNodeReport report, RaftEndpoint member) {
-        long has = report.getLog().getFollowerMatchIndices().getOrDefault(member, 0L);
+        long has = matched(report, member);
         return has > 0 && report.getLog().getLastLogOrSnapshotIndex() - has <= LACKING_MAX;
     }
 
-    /** Requests a change. Failures are ignored, because the next JOIN retries it. */
+    private static long matched(RaftNodeReport report, RaftEndpoint member) {
+        return report.getLog().getFollowerMatchIndices().getOrDefault(member, 0L);
+    }
+
+    /** Requests a change. Failures are ignored, because the next period retries it. */
     private static void change(RaftNode node, RaftEndpoint member, MembershipChangeMode mode) {
         long asOf = node.getCommittedMembers().getLogIndex();
         RaftConsensus.watch(node.changeMembership(member, mode, asOf), problem -> {});

@@ -137,12 +137,14 @@ public final class RaftConsensus implements Consensus {
 
     @Override
     public void stop() {
-        tasks.enter(
-                () -> {
-                    tasks.stop();
-                    world.link().close();
-                    files.close();
-                });
+        tasks.enter(this::close);
+    }
+
+    private void close() {
+        tasks.stop();
+        settings.placement().leads(Optional.empty());
+        world.link().close();
+        files.close();
     }
 
     private void beginRecovery(StartPoint from) throws IOException {
@@ -200,7 +202,7 @@ public final class RaftConsensus implements Consensus {
         Founding begin =
                 new Founding(
                         member,
-                        settings.nodes(),
+                        settings,
                         world.link(),
                         tasks,
                         founders -> orFail(() -> founded(store, running, founders)));
@@ -331,9 +333,7 @@ public final class RaftConsensus implements Consensus {
             return;
         }
         failed = true;
-        tasks.stop();
-        world.link().close();
-        files.close();
+        close();
         Optional<Long> damaged =
                 cause instanceof DamagedLogException damage ? damage.segment() : Optional.empty();
         if (damaged.isPresent() && settings.nodes().size() > 1) {

@@ -37,6 +37,7 @@ final class RaftMember {
     private final Notices notices;
     private final Confirmations confirmations;
     private final Membership membership;
+    private final Departure departure;
     private final HandOver handOver;
     private final Clocks clocks;
     private final Digests digests;
@@ -48,6 +49,7 @@ final class RaftMember {
     private FrameMachine machine;
     private MessageWriter writer;
     private Supply supply;
+    private Majority majority;
     private Appends appends;
     private RaftNode node;
     private Optional<AppendEntriesRequest> held = Optional.empty();
@@ -75,7 +77,15 @@ final class RaftMember {
                         library.tasks(),
                         leadership,
                         notices);
-        this.membership = library.membership(store.saved().member());
+        this.departure = new Departure(library, store::saved, tail, onError);
+        this.membership =
+                new Membership(
+                        store.saved().member(),
+                        library,
+                        leadership,
+                        departure,
+                        this::appliedIndex,
+                        () -> handOver(Optional.empty()));
         this.clocks = library.clocks(store.saved().member(), () -> handOver(Optional.empty()));
         this.handOver =
                 new HandOver(
@@ -102,7 +112,16 @@ final class RaftMember {
                         store::saved,
                         () -> library.tasks().execute(this::startAgain));
         writer = new MessageWriter(tail);
-        supply = new Supply(record.member(), feed, tail, writer, library.link());
+        supply =
+                new Supply(
+                        record.member(),
+                        feed,
+                        tail,
+                        writer,
+                        library,
+                        this::appliedIndex,
+                        this::isVoter);
+        majority = new Majority();
         MemberTransport transport =
                 new MemberTransport(
                         library.link(), writer, supply, appends, clocks, silentLeader, onError);
@@ -183,6 +202,7 @@ final class RaftMember {
     /** Releases waiting readers. Called after each batch of tasks. */
     void look() {
         confirmations.applied(machine.appliedIndex());
+        membership.look(node);
     }
 
     /** See {@link io.windlass.kernel.ports.Consensus#lackedIndex}. */
@@ -206,7 +226,8 @@ final class RaftMember {
         switch (envelope.kind()) {
             case CONFIRM -> confirmations.serve(node, envelope, source);
             case CONFIRMED -> confirmations.answered(node, source);
-            case JOIN -> join(envelope);
+            case JOIN -> membership.step(node, envelope.sender(), source);
+            case REMOVED -> departure.announced(source);
             case TIME -> clocks.heard(envelope, source);
             case DIGEST -> stopIf(digests.isAlone(envelope, source));
 
@@ -220,16 +241,16 @@ final class RaftMember {
         }
     }
 
-    private void join(Envelope envelope) {
-        if (leadership.decides()) {
-            membership.step(node, envelope.sender());
-        }
+    private boolean isVoter(String member) {
+        return node.getEffectiveMembers().getVotingMembers().contains(new Member(member));
     }
 
     private void handle(RaftMessage message) throws IOException {
         if (message instanceof AppendEntriesRequest append) {
             silentLeader.heard(append.getTerm());
-            take(append);
+            if (!departure.isRemovedBy(append)) {
+                take(append);
+            }
         } else if (message instanceof AppendEntriesFailureResponse refusal
                 && refusal.getTerm() <= leadership.term()) {
             refused(refusal);
@@ -281,9 +302,14 @@ final class RaftMember {
     private void succeeded(AppendEntriesSuccessResponse response) {
         if (response.getTerm() >= leadership.term()) {
             laggards.heard(response.getSender(), response.getLastLogIndex());
-            supply.matched(response);
-            node.handle(response);
+            matched(response);
         }
+    }
+
+    private void matched(AppendEntriesSuccessResponse response) {
+        supply.matched(response);
+        majority.count(response, node.getEffectiveMembers().getVotingMembers())
+                .forEach(node::handle);
     }
 
     private void refused(AppendEntriesFailureResponse refusal) throws IOException {
@@ -292,9 +318,7 @@ final class RaftMember {
         }
         laggards.heard(refusal.getSender(), refusal.getExpectedNextIndex() - 1);
         if (refusal.getExpectedNextIndex() > 1) {
-            AppendEntriesSuccessResponse matched = supply.translated(refusal);
-            supply.matched(matched);
-            node.handle(matched);
+            matched(supply.translated(refusal));
         } else {
             supply.sendFirst(refusal);
         }

@@ -41,8 +41,7 @@ final class SegmentRepair {
 
     SegmentRepair(RaftSettings settings, Fetcher fetcher, Loop loop, Consumer<Boolean> onDone) {
         this.log = settings.log();
-        this.others =
-                settings.nodes().stream().filter(node -> !node.equals(settings.node())).toList();
+        this.others = settings.others();
         this.fetcher = fetcher;
         this.loop = loop;
         this.onDone = onDone;

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,7 @@ final class StateTransfer {
     private final IncomingState incoming;
     private final Fetcher fetcher;
     private final Loop loop;
+    private final LongUnaryOperator pauseNanos;
     private final Consumer<StateOffer> onCopied;
     private final Set<StateOffer.Item> copied = new HashSet<>();
     private final OpenFiles open = new OpenFiles();
@@ -45,10 +47,16 @@ final class StateTransfer {
     private int attempts;
 
     /**
+     * @param pauseNanos the pause after a number of bytes
      * @param onCopied commits the copy, or calls {@link #rest}
      */
     StateTransfer(
-            IncomingState incoming, Fetcher fetcher, Loop loop, Consumer<StateOffer> onCopied) {
+            IncomingState incoming,
+            Fetcher fetcher,
+            Loop loop,
+            LongUnaryOperator pauseNanos,
+            Consumer<StateOffer> onCopied) {
+        this.pauseNanos = pauseNanos;
         this.incoming = incoming;
         this.fetcher = fetcher;
         this.loop = loop;
@@ -137,7 +145,8 @@ final class StateTransfer {
                 Donor.pieceRequest(item.name(), offset, length),
                 data -> {
                     draft.append(ByteBuffer.wrap(data));
-                    copy(item, draft, offset + data.length, then);
+                    DiskStep next = () -> copy(item, draft, offset + data.length, then);
+                    loop.schedule(() -> attempt(next), pauseNanos.applyAsLong(data.length));
                 });
     }
 

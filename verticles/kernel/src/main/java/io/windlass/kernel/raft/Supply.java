@@ -7,12 +7,13 @@ import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.windlass.kernel.log.LogFeed;
 import io.windlass.kernel.log.LogFeed.Frames;
-import io.windlass.kernel.ports.ReplicaLink;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Catches up members that lack entries MicroRaft no longer holds, by sending them from the log as
@@ -29,12 +30,23 @@ import java.util.Optional;
 final class Supply {
     private static final RaftModelFactory MODELS = new DefaultRaftModelFactory();
 
+    /**
+     * A paused learner is looked at again with the next heartbeat, and may make up for the wait.
+     */
+    private static final long BURST_NANOS = 200_000_000L;
+
     private final String self;
     private final LogFeed feed;
     private final Tail tail;
     private final MessageWriter writer;
     private final Map<String, Long> matched = new HashMap<>();
-    private final ReplicaLink link;
+    private final Library library;
+    private final LongSupplier applied;
+    private final Predicate<String> isVoter;
+
+    /** The time from which a learner may be sent more. */
+    private long restsUntilNanos;
+
     private int term;
 
     /** The entry after this index is known to have gone; -1 if none is. */
@@ -49,9 +61,20 @@ final class Supply {
     /**
      * @param self the id of this member
      * @param feed reads the log
+     * @param applied the newest index that this member has applied
      */
-    Supply(String self, LogFeed feed, Tail tail, MessageWriter writer, ReplicaLink link) {
-        this.link = link;
+    Supply(
+            String self,
+            LogFeed feed,
+            Tail tail,
+            MessageWriter writer,
+            Library library,
+            LongSupplier applied,
+            Predicate<String> isVoter) {
+        this.library = library;
+        this.applied = applied;
+        this.isVoter = isVoter;
+        this.restsUntilNanos = library.world().clock().monotonicNanos();
         this.self = self;
         this.feed = feed;
         this.tail = tail;
@@ -114,8 +137,13 @@ final class Supply {
         send(receiver, writer.old(envelope(receiver), snapshot.getTerm(), head, new byte[0]));
     }
 
-    /** Sends the entries for {@code head}; if they are gone, says so and returns false. */
+    /** Sends the entries for {@code head}; false if a learner has to pause, or they are gone. */
     private boolean sendBehind(String receiver, int inTerm, AppendHead head) throws IOException {
+        long now = library.world().clock().monotonicNanos();
+        boolean isThrottled = !isVoter.test(receiver);
+        if (isThrottled && now - restsUntilNanos < 0) {
+            return false;
+        }
         long previous = head.previous();
         Optional<Frames> frames = previous <= expired ? Optional.empty() : read(previous);
         if (frames.isEmpty()) {
@@ -123,7 +151,15 @@ final class Supply {
             send(receiver, List.of(gone.open(Long.BYTES).u64(previous).toBytes()));
             return false;
         }
-        AppendHead known = head.behind(previous, frames.get().previousTerm());
+        if (isThrottled) {
+            restsUntilNanos =
+                    now
+                            - Math.min(BURST_NANOS, now - restsUntilNanos)
+                            + library.settings().pauseNanos(frames.get().bytes().length);
+        }
+        // MicroRaft heeds only the first change of members after the commit index.
+        AppendHead known =
+                head.behind(previous, frames.get().previousTerm()).committing(applied.getAsLong());
         send(receiver, writer.old(envelope(receiver), inTerm, known, frames.get().bytes()));
         return true;
     }
@@ -150,7 +186,7 @@ final class Supply {
     }
 
     private void send(String receiver, List<byte[]> message) {
-        link.send(Member.node(receiver), message);
+        library.link().send(Member.node(receiver), message);
     }
 
     private Envelope envelope(String receiver) {

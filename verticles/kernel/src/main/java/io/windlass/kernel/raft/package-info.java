@@ -8,7 +8,8 @@
  *       FrameStore, Tail     its entries: frames of the log, the newest ones at hand
  *       FrameMachine         tells the partition what commits; Leadership: who decides
  *       MemberTransport      its messages over the link; Appends, Supply: see below
- *       Confirmations, HandOver, Membership
+ *       Confirmations, HandOver
+ *       Membership, Departure, Majority   members come and go, as a ReplicaPlacement wants
  *       Clocks, Digests      what members compare
  *       ElectionTimes, LaterTerm, SilentLeader   elections that the library alone would not end
  *     FileExchange  committed data from other members' files: Fetcher asks, Donor answers

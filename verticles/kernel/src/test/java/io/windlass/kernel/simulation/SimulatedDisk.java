@@ -64,11 +64,9 @@ public final class SimulatedDisk implements Disk {
 
     /** The amount of free space. */
     public enum Space {
-        /** Enough for everything. */
         ENOUGH,
         /** No space for new or growing files; a remainder is left for small ones. */
         FULL,
-        /** None at all. */
         EXHAUSTED
     }
 
@@ -314,6 +312,11 @@ public final class SimulatedDisk implements Disk {
         step("sync the name of " + path);
         unsyncedNames.remove(path);
     }
+
+    @Override
+    public void deleteTree(String directory) throws IOException {
+ for (String path : List.copyOf(names.subMap(directory + "/", directory + "0").keySet())) { delete(path); }
+}
 
     @Override
     public boolean hasRoom(long bytes) throws IOException {

@@ -40,13 +40,21 @@ final class NodePaths {
                             .needs("previous")
                             .granted(DescribedPath.ANY_KEY),
                     path(
+                                    "GET /v1/cluster",
+                                    "Reads the nodes, replicas, leaders and moves")
+                            .granted("read"),
+                    path(
+                                    "POST /v1/cluster/rebalance",
+                                    "Spreads the replicas evenly over the nodes")
+                            .answers(202, DescribedPath.JSON)
+                            .may("dry_run")
+                            .granted("operate"),
+                    path(
                                     "POST /v1/cluster/handover",
                                     "Transfers the leadership of this node's partitions to"
                                             + " other nodes")
                             .granted("operate"),
-                    path(
-                                    "POST /v1/cluster/remove",
-                                    "Removes a lost node from the partitions that this node leads")
+                    path("POST /v1/cluster/remove", "Takes a node out of the cluster")
                             .needs("node")
                             .granted("operate"),
                     path(

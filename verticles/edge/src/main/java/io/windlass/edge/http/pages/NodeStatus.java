@@ -46,11 +46,10 @@ public interface NodeStatus {
      */
     Future<Document> handOver();
 
-    /**
-     * Removes a permanently stopped {@code node} from the groups that this node leads, and returns
-     * the partitions that it no longer belongs to.
-     */
-    Future<Document> remove(String node);
+    /** The placement of partitions. */
+    default ClusterRoutes cluster() {
+        return ClusterRoutes.NONE;
+    }
 
     /**
      * Raises the event format to the newest that all nodes can read. Returns that format, or the

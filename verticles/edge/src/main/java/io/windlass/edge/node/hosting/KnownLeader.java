@@ -14,6 +14,7 @@ public final class KnownLeader {
     private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
     private volatile Leader leader = NOBODY;
     private volatile Optional<String> last = Optional.empty();
+    private volatile Optional<String> reported = Optional.empty();
 
     /**
      * The leader of a partition.
@@ -45,13 +46,11 @@ public final class KnownLeader {
      */
     public Leader leader() {
         Leader known = leader;
-        return known.isKnown()
-                ? known
-                : new Leader(
-                        false,
-                        directory
-                                .leader(partition)
-                                .filter(node -> !last.equals(Optional.of(node))));
+        return known.isKnown() ? known : new Leader(false, reported.or(this::listed));
+    }
+
+    private Optional<String> listed() {
+        return directory.leader(partition).filter(node -> !last.equals(Optional.of(node)));
     }
 
     /** Whether this node leads. */
@@ -69,6 +68,19 @@ public final class KnownLeader {
     void elsewhere(Optional<String> node) {
         last = node.or(() -> last);
         set(node.isPresent() ? new Leader(false, node) : NOBODY);
+    }
+
+    /**
+     * Records the other node that says it leads, for when no replica here knows better. Any thread.
+     */
+    public void reported(Optional<String> node) {
+        if (!reported.equals(node)) {
+            reported = node;
+            last = node.or(() -> last);
+            if (node.isPresent() && !leader.isKnown()) {
+                wake();
+            }
+        }
     }
 
     /**
@@ -90,10 +102,14 @@ public final class KnownLeader {
         }
         leader = next;
         if (next.isKnown()) {
-            for (Runnable task : Set.copyOf(waiting)) {
-                if (waiting.remove(task)) {
-                    task.run();
-                }
+            wake();
+        }
+    }
+
+    private void wake() {
+        for (Runnable task : Set.copyOf(waiting)) {
+            if (waiting.remove(task)) {
+                task.run();
             }
         }
     }

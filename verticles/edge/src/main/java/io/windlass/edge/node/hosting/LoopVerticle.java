@@ -40,7 +40,7 @@ public final class LoopVerticle extends VerticleBase {
     }
 
     /** Its thread, once it is deployed. */
-    Loop loop() {
+    public Loop loop() {
         return loop.orElseThrow();
     }
 }

@@ -1,6 +1,7 @@
 package io.windlass.edge.node.hosting;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Limits;
@@ -9,51 +10,68 @@ import io.windlass.kernel.partition.PartitionObserver;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
-import io.windlass.kernel.raft.RaftConsensus;
 import io.windlass.kernel.raft.RaftSettings;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * Owns one partition on its event loop; its Raft member, its snapshots and the reading of its log
- * have a worker thread each.
+ * One partition on its event loop. Every node has one for every partition, as long as it runs; the
+ * replica in it comes and goes with the placement. A replica's Raft member, its snapshots and the
+ * reading of its log have a worker thread each.
  */
 public final class PartitionVerticle extends VerticleBase {
     private final NodeResources machine;
     private final PartitionSettings settings;
-    private final PartitionObserver observer;
-    private final BiFunction<PartitionPorts, RaftSettings, Consensus> member;
-    private final LoopVerticle raft;
-    private final LoopVerticle reader;
-    private final LoopVerticle history;
+    private final List<Runnable> onLocalChange = new CopyOnWriteArrayList<>();
     private final KnownLeader leadership;
     private ReadGate gate;
     private Watches watches;
     private Mailbox<PartitionTask> mailbox;
-    private PartitionRun run;
+    private Optional<Replica> replica = Optional.empty();
+
+    /** Outlives its replica for as long as tasks may wait for it. */
+    private Optional<PartitionRun> run = Optional.empty();
+
+    private volatile boolean hasReplica;
+    private volatile boolean isLocal;
+    private volatile List<String> replicas;
     private volatile Consumer<Partition> onCommit = partition -> {};
     private boolean isStopping;
 
     /**
-     * A partition that has not been deployed.
+     * The parts of a replica. Its threads are deployed before it starts, and undeployed after its
+     * end.
      *
-     * @param raft the thread of its Raft member and log; deployed before and undeployed after this
-     * @param reader the thread that reads and writes its snapshots; likewise
-     * @param history the thread that reads its log back; likewise
+     * @param raft the thread of its Raft member and log
+     * @param reader the thread that reads and writes its snapshots
+     * @param history the thread that reads its log back
+     * @param member makes its Raft member
      */
-    public PartitionVerticle(
-            NodeResources machine,
+    public record Replica(
             LoopVerticle raft,
             LoopVerticle reader,
             LoopVerticle history,
             PartitionSettings settings,
-            PartitionObserver observer) {
-        this(machine, raft, reader, history, settings, observer, RaftConsensus::new);
+            PartitionObserver observer,
+            BiFunction<PartitionPorts, RaftSettings, Consensus> member) {}
+
+    /** A partition without a replica on this node. */
+    public PartitionVerticle(NodeResources machine, PartitionSettings settings) {
+        super();
+        this.machine = machine;
+        this.settings = settings;
+        this.replicas = settings.raft().nodes();
+        this.leadership = new KnownLeader(settings.number(), machine.directory());
     }
 
-    /** Creates a partition with a custom consensus implementation, built by {@code member}. */
+    /**
+     * A partition whose replica starts with it, and has the Raft member that {@code member} makes.
+     */
     public PartitionVerticle(
             NodeResources machine,
             LoopVerticle raft,
@@ -62,15 +80,9 @@ public final class PartitionVerticle extends VerticleBase {
             PartitionSettings settings,
             PartitionObserver observer,
             BiFunction<PartitionPorts, RaftSettings, Consensus> member) {
-        super();
-        this.machine = machine;
-        this.raft = raft;
-        this.reader = reader;
-        this.history = history;
-        this.settings = settings;
-        this.observer = observer;
-        this.member = member;
-        this.leadership = new KnownLeader(settings.number(), machine.directory());
+        this(machine, settings);
+        this.replica = Optional.of(new Replica(raft, reader, history, settings, observer, member));
+        this.isLocal = true;
     }
 
     /** Begins recovery; the observer is notified when the partition is ready. */
@@ -82,7 +94,7 @@ public final class PartitionVerticle extends VerticleBase {
         watches = new Watches(loop);
         gate =
                 new ReadGate(
-                        onDone -> run.consensus().confirm(onDone),
+                        onDone -> consensus().confirm(onDone),
                         loop,
                         limits.lookups(),
                         limits.waitNanos());
@@ -91,63 +103,111 @@ public final class PartitionVerticle extends VerticleBase {
                         loop,
                         limits.mailboxBytes(),
                         PartitionTask::bytes,
-                        errand -> errand.run(run.partition()),
-                        () -> run.partition().tick());
-        begin();
+                        errand -> errand.run(run.orElseThrow().partition()),
+                        () -> run.ifPresent(running -> running.partition().tick()));
+        replica.ifPresent(this::begin);
         DueCommands due = new DueCommands(settings.features(), machine.clock());
         long period = TimeUnit.NANOSECONDS.toMillis(DueCommands.PERIOD_NANOS);
         vertx.setPeriodic(
                 period,
                 timer -> {
                     if (leadership.isHere()) {
-                        due.submit(run.partition());
-                        run.export();
-                        onCommit.accept(run.partition());
+                        PartitionRun leading = run.orElseThrow();
+                        due.submit(leading.partition());
+                        leading.export();
+                        onCommit.accept(leading.partition());
                     }
                 });
         return Future.succeededFuture();
     }
 
-    private void begin() {
-        run =
+    /** Starts a replica; its observer is notified when it is ready. Any thread. */
+    public Future<Void> attach(Replica own) {
+        return onLoop(
+                () -> {
+                    replica = Optional.of(own);
+                    beginAgain();
+                    return Future.succeededFuture();
+                });
+    }
+
+    /** Lets the replica answer reads, since it has caught up. Any thread. */
+    public Future<Void> serve() {
+        return onLoop(
+                () -> {
+                    local(hasReplica);
+                    return Future.succeededFuture();
+                });
+    }
+
+    /** Ends the replica, and completes when its files are closed. Any thread. */
+    public Future<Void> detach() {
+        return onLoop(
+                () -> {
+                    hasReplica = false;
+                    replica = Optional.empty();
+                    local(false);
+                    long wait = TimeUnit.NANOSECONDS.toMillis(settings.limits().waitNanos());
+                    Optional<PartitionRun> last = run;
+                    return end().onSuccess(
+                                    done ->
+                                            vertx.setTimer(
+                                                    2 * wait,
+                                                    timer ->
+                                                            run =
+                                                                    run.equals(last)
+                                                                            ? Optional.empty()
+                                                                            : run));
+                });
+    }
+
+    private Future<Void> onLoop(Supplier<Future<Void>> work) {
+        Promise<Void> done = Promise.promise();
+        context.runOnContext(nothing -> work.get().onComplete(done));
+        return done.future();
+    }
+
+    private void local(boolean now) {
+        if (isLocal != now) {
+            isLocal = now;
+            onLocalChange.forEach(Runnable::run);
+        }
+    }
+
+    private void begin(Replica own) {
+        PartitionRun next =
                 new PartitionRun(
                         machine,
-                        settings,
+                        own.settings(),
                         new PartitionRun.Loops(
                                 new ContextLoop(context),
-                                raft.loop(),
-                                reader.loop(),
-                                history.loop()),
+                                own.raft().loop(),
+                                own.reader().loop(),
+                                own.history().loop()),
                         new PartitionRun.Lasting(
                                 leadership,
                                 gate,
                                 watches,
-                                observer,
+                                own.observer(),
                                 partition -> onCommit.accept(partition)),
-                        member);
-        run.start();
+                        own.member());
+        run = Optional.of(next);
+        hasReplica = true;
+        next.start();
     }
 
     /**
      * Restarts a failed partition from its log, then serves the requests still waiting. Any thread.
      */
     public void restart() {
-        context.runOnContext(
-                nothing ->
-                        run.end()
-                                .onSuccess(
-                                        ended -> {
-                                            if (!isStopping) {
-                                                beginAgain();
-                                            }
-                                        }));
+        context.runOnContext(nothing -> end().onSuccess(ended -> beginAgain()));
     }
 
     private void beginAgain() {
         try {
-            begin();
+            replica.filter(own -> !isStopping).ifPresent(this::begin);
         } catch (RuntimeException | Error e) {
-            observer.failed(e);
+            replica.orElseThrow().observer().failed(e);
         }
     }
 
@@ -155,7 +215,35 @@ public final class PartitionVerticle extends VerticleBase {
     @Override
     public Future<?> stop() {
         isStopping = true;
-        return run.end();
+        return end();
+    }
+
+    private Future<Void> end() {
+        return run.map(PartitionRun::end).orElse(Future.succeededFuture());
+    }
+
+    private Consensus consensus() {
+        return run.orElseThrow().consensus();
+    }
+
+    /** Whether this node has a replica that may answer reads. Any thread. */
+    public boolean isLocal() {
+        return isLocal;
+    }
+
+    /** Adds a listener that runs on the partition's loop after {@link #isLocal} has changed. */
+    public void onLocalChange(Runnable listener) {
+        onLocalChange.add(listener);
+    }
+
+    /** The nodes with a voting replica, the leader first; may be stale or empty. Any thread. */
+    public List<String> replicas() {
+        return replicas;
+    }
+
+    /** Records the nodes with a voting replica. Any thread. */
+    public void replicas(List<String> nodes) {
+        replicas = nodes;
     }
 
     /** The partition's settings. */
@@ -168,7 +256,7 @@ public final class PartitionVerticle extends VerticleBase {
      * false if that cannot be confirmed in time. Any thread; answers on the partition's loop.
      */
     public void confirm(Consumer<Boolean> onDone) {
-        if (!send(running -> run.consensus().confirm(onDone))) {
+        if (!send(running -> consensus().confirm(onDone))) {
             onDone.accept(false);
         }
     }
@@ -179,7 +267,7 @@ public final class PartitionVerticle extends VerticleBase {
      * @param node the target; empty for the most up-to-date replica
      */
     public void handOver(Optional<String> node) {
-        send(running -> run.consensus().handOver(node));
+        send(running -> consensus().handOver(node));
     }
 
     /**
@@ -187,7 +275,7 @@ public final class PartitionVerticle extends VerticleBase {
      * reports on the partition's loop whether {@code node} is no longer a member.
      */
     public void remove(String node, Consumer<Boolean> onDone) {
-        if (!send(running -> run.consensus().remove(node, onDone))) {
+        if (!send(running -> consensus().remove(node, onDone))) {
             onDone.accept(false);
         }
     }
@@ -212,7 +300,7 @@ public final class PartitionVerticle extends VerticleBase {
 
     /** The partition may have been started again while a read waited. */
     private Optional<Partition> readable() {
-        return run.isReadable() ? Optional.of(run.partition()) : Optional.empty();
+        return run.filter(PartitionRun::isReadable).map(PartitionRun::partition);
     }
 
     /**
@@ -228,8 +316,8 @@ public final class PartitionVerticle extends VerticleBase {
         return watches;
     }
 
-    /** Queues a task for the partition's loop; returns false if the mailbox is full. Any thread. */
+    /** Queues a task for the replica; false if there is none or its mailbox is full. Any thread. */
     public boolean send(PartitionTask errand) {
-        return mailbox.offer(errand);
+        return hasReplica && mailbox.offer(errand);
     }
 }

@@ -37,6 +37,7 @@ import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.partition.PartitionObserver;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.kernel.raft.RaftConsensus;
 import io.windlass.kernel.raft.RaftSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -150,7 +151,8 @@ final class FaultyNode implements AutoCloseable {
                         reader,
                         new PartitionSettings(
                                 "money", FEATURES, RaftSettings.alone("a", log, 1_000), limits),
-                        observer);
+                        observer,
+                        RaftConsensus::new);
         vertx.deployVerticle(made).await();
         return made;
     }
@@ -214,11 +216,6 @@ final class FaultyNode implements AutoCloseable {
 
         @Override
         public Future<Document> handOver() {
-            return Future.succeededFuture(out -> {});
-        }
-
-        @Override
-        public Future<Document> remove(String node) {
             return Future.succeededFuture(out -> {});
         }
 

@@ -1,0 +1,218 @@
+package io.windlass.server.partitions;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.windlass.edge.cluster.PeerLink;
+import io.windlass.edge.cluster.PeerNetwork;
+import io.windlass.edge.node.hosting.LoopVerticle;
+import io.windlass.edge.node.hosting.NodeResources;
+import io.windlass.edge.node.hosting.Pinning;
+import io.windlass.kernel.placement.ClusterView;
+import io.windlass.kernel.placement.Placement;
+import io.windlass.kernel.placement.PlacementAgent;
+import io.windlass.kernel.placement.ReplicaHost;
+import io.windlass.kernel.ports.Loop;
+import io.windlass.kernel.ports.PartitionPorts;
+import io.windlass.kernel.raft.ReplicaFiles;
+import io.windlass.kernel.raft.ReplicaPlacement;
+import io.windlass.server.config.PartitionFiles;
+import io.windlass.server.replica.PartitionFailure;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the node's {@link PlacementAgent} on a thread of its own, which may wait for the disk. */
+public final class NodePlacement {
+    private static final Logger LOG = LoggerFactory.getLogger(NodePlacement.class);
+
+    private static final long RETRY_MILLIS = 1_000;
+
+    private final Replicas maker;
+    private final Optional<PeerNetwork> peers;
+    private final Promise<Void> removed = Promise.promise();
+    private volatile Optional<PlacementAgent> agent = Optional.empty();
+
+    /** The node's partitions. Called on the agent's thread. */
+    interface Partitions {
+        void start(int partition, ReplicaPlacement placement);
+
+        void changed(ClusterView view);
+    }
+
+    /** A placement that has not started. */
+    public NodePlacement(Replicas maker, Optional<PeerNetwork> peers) {
+        this.maker = maker;
+        this.peers = peers;
+    }
+
+    /** The cluster as this node sees it. Any thread. */
+    public ClusterView view() {
+        return agent.map(PlacementAgent::view).orElse(ClusterView.EMPTY);
+    }
+
+    /** Completes when the node has been removed from its cluster. */
+    public Future<Void> removed() {
+        return removed.future();
+    }
+
+    /** Whether most of the wanted replicas of every partition vote, or there is no placement. */
+    public boolean isReplicated() {
+        ClusterView view = view();
+        return !view.isPlaced()
+                || (view.placement().isComplete()
+                        && view.placement().partitions().entrySet().stream()
+                                .allMatch(
+                                        one ->
+                                                view.replicas(one.getKey()).size()
+                                                        > one.getValue().target().size() / 2));
+    }
+
+    Future<Void> start(Partitions partitions) {
+        LoopVerticle thread = new LoopVerticle(Pinning.off());
+        Promise<Void> started = Promise.promise();
+        return maker.vertx()
+                .deployVerticle(thread, LoopVerticle.oneThread("placement"))
+                .compose(
+                        done -> {
+                            thread.loop().execute(() -> start(thread.loop(), partitions, started));
+                            return started.future();
+                        });
+    }
+
+    /** The agent, once it has started. */
+    PlacementAgent agent() {
+        return agent.orElseThrow();
+    }
+
+    /** Deletes the files of a replica that its group has let go, away from the agent's thread. */
+    void delete(int partition) {
+        ReplicaFiles files =
+                new ReplicaFiles(maker.machine().disk(), PartitionFiles.log(partition));
+        Callable<Void> deletion =
+                () -> {
+                    files.delete();
+                    return null;
+                };
+        maker.vertx()
+                .executeBlocking(deletion, false)
+                .onSuccess(deleted -> agent().deleted(partition))
+                .onFailure(
+                        problem -> {
+                            if (problem instanceof IOException
+                                    && !PartitionFailure.of(problem).isOfDisk()) {
+                                // The disk may be too full even for the marker.
+                                maker.vertx().setTimer(RETRY_MILLIS, timer -> delete(partition));
+                            } else {
+                                failed(partition, problem);
+                            }
+                        });
+    }
+
+    /** Ends the node, since a replica could not be started or deleted. */
+    void failed(int partition, Throwable problem) {
+        PartitionFailure failure = PartitionFailure.of(problem);
+        maker.onDiskFailure().accept("partition " + partition + " stopped: " + failure.words());
+    }
+
+    void handOver() {
+        agent.ifPresent(PlacementAgent::handOver);
+    }
+
+    Future<Void> stop() {
+        Promise<Void> stopped = Promise.promise();
+        agent.ifPresentOrElse(running -> running.stop(stopped::complete), stopped::complete);
+        return stopped.future();
+    }
+
+    private void start(Loop loop, Partitions partitions, Promise<Void> started) {
+        NodeResources machine = maker.machine();
+        PartitionPorts world =
+                new PartitionPorts(
+                        machine.disk(),
+                        machine.clock(),
+                        machine.entropy(),
+                        loop,
+                        loop,
+                        loop,
+                        machine.links().apply(PeerLink.PLACEMENT_LOG.number()));
+        agent =
+                Optional.of(
+                        new PlacementAgent(
+                                maker.config().peers().placement(),
+                                world,
+                                machine.links().apply(PeerLink.PLACEMENT.number()),
+                                PartitionFiles.placement(),
+                                new Host(partitions)));
+        try {
+            agent().start(
+                            maker.config().groups().all().stream()
+                                    .flatMap(group -> group.numbers().stream())
+                                    .map(PartitionFiles::log)
+                                    .toList());
+            started.complete();
+        } catch (IOException | RuntimeException e) {
+            started.fail(e);
+        }
+    }
+
+    private final class Host implements ReplicaHost {
+        private final Partitions partitions;
+        private String lastFailure = "";
+
+        Host(Partitions partitions) {
+            this.partitions = partitions;
+        }
+
+        @Override
+        public void start(int partition, ReplicaPlacement placement) {
+            partitions.start(partition, placement);
+        }
+
+        @Override
+        public void changed(ClusterView view) {
+            if (view.isPlaced()) {
+                // A node without replicas has no other source.
+                view.reports()
+                        .values()
+                        .forEach(report -> maker.service().format().reached(report.format()));
+                peers.ifPresent(network -> network.hasData(view.placement().cluster()));
+            }
+            partitions.changed(view);
+        }
+
+        @Override
+        public void removed() {
+            removed.tryComplete();
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            PartitionFailure failure = PartitionFailure.of(cause);
+            if (failure.isOfDisk()) {
+                maker.onDiskFailure().accept("the placement stopped: " + failure.words());
+            } else if (!failure.words().equals(lastFailure)) {
+                lastFailure = failure.words();
+                LOG.error("the placement could not be written, retrying: {}", lastFailure);
+            }
+        }
+
+        @Override
+        public int format() {
+            return maker.service().format().inUse();
+        }
+
+        @Override
+        public String cluster() {
+            return peers.map(PeerNetwork::ownData).orElse("");
+        }
+
+        @Override
+        public boolean hasOlderPeer() {
+            return peers.stream()
+                    .flatMap(network -> network.formats().values().stream())
+                    .anyMatch(format -> format > 0 && format < Placement.FORMAT);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.windlass.server.partitions;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.windlass.server.replica.NodePartition;
+import java.util.List;
+
+/**
+ * The partitions of one group on this node. The group opens for requests once each of them is
+ * served, has failed, or has long been without a leader, and at least one is served. Used on the
+ * loop of the node's partitions.
+ */
+final class OpenGroup {
+    /** A partition whose nodes are down must not keep this node from serving the others. */
+    private static final long PATIENCE_NANOS = 10_000_000_000L;
+
+    private final List<NodePartition> partitions;
+    private final Runnable open;
+    private final Promise<Void> known = Promise.promise();
+    private long servedSinceNanos = System.nanoTime();
+    private boolean isOpen;
+
+    OpenGroup(List<NodePartition> partitions, Runnable open) {
+        this.partitions = partitions;
+        this.open = open;
+    }
+
+    /** Completes when it is open or all partitions have failed, so that others are not blocked. */
+    Future<Void> known() {
+        return known.future();
+    }
+
+    void look() {
+        if (isOpen) {
+            return;
+        }
+        boolean isOneServed = partitions.stream().anyMatch(NodePartition::isServed);
+        servedSinceNanos = isOneServed ? servedSinceNanos : System.nanoTime();
+        boolean isLate = System.nanoTime() - servedSinceNanos > PATIENCE_NANOS;
+        if (partitions.stream()
+                .allMatch(
+                        one ->
+                                one.isServed()
+                                        || one.hasFailed()
+                                        || (isLate && one.isLeaderless()))) {
+            isOpen = isOneServed;
+            if (isOpen) {
+                open.run();
+            }
+            known.tryComplete();
+        }
+    }
+}

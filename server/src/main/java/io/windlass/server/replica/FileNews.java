@@ -1,0 +1,55 @@
+package io.windlass.server.replica;
+
+import io.windlass.kernel.partition.PartitionObserver;
+import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs the work on a partition's files that has no meter. */
+abstract class FileNews implements PartitionObserver {
+    private static final Logger LOG = LoggerFactory.getLogger(FileNews.class);
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private final int partition;
+
+    FileNews(int partition) {
+        this.partition = partition;
+    }
+
+    @Override
+    public void logNotEnded(Exception why) {
+        LOG.warn("partition {} keeps its old events for now: {}", partition, why.toString());
+    }
+
+    @Override
+    public void sealed(int rows, long sequence, long nanos) {
+        LOG.info(
+                "{}",
+                String.format(
+                        Locale.ROOT,
+                        "partition %d put %d ids up to %d:%d into a file in %.3f s",
+                        partition,
+                        rows,
+                        partition,
+                        sequence,
+                        nanos / NANOS_PER_SECOND));
+    }
+
+    @Override
+    public void sealingFailed(Exception why) {
+        LOG.warn("partition {} keeps old ids in memory for now: {}", partition, why.toString());
+    }
+
+    @Override
+    public void finalFileMade(String path) {
+        LOG.info("partition {} wrote {}", partition, path);
+    }
+
+    @Override
+    public void finalFileFailed(Exception why) {
+        LOG.warn(
+                "partition {} could not write a file and will retry: {}",
+                partition,
+                why.toString());
+    }
+}

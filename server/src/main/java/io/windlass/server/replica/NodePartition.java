@@ -1,0 +1,170 @@
+package io.windlass.server.replica;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.placement.Assignment;
+import io.windlass.kernel.placement.ClusterView;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One partition on this node, with or without a replica. Changed on the loop of the node's
+ * partitions, read on any thread.
+ */
+public final class NodePartition {
+    private static final Logger LOG = LoggerFactory.getLogger(NodePartition.class);
+
+    private final Context context;
+    private final PartitionVerticle verticle;
+    private final String node;
+    private final int number;
+    private volatile Optional<HostedPartition> replica = Optional.empty();
+    private volatile ClusterView view = ClusterView.EMPTY;
+    private Future<Void> changing = Future.succeededFuture();
+    private Future<String> deployed = Future.failedFuture("it has not been deployed");
+    private boolean isReady;
+
+    /**
+     * @param context the loop of the node's partitions
+     */
+    public NodePartition(Context context, PartitionVerticle verticle) {
+        this.context = context;
+        this.verticle = verticle;
+        this.node = verticle.settings().raft().node();
+        this.number = verticle.settings().number();
+    }
+
+    public PartitionVerticle verticle() {
+        return verticle;
+    }
+
+    public Optional<HostedPartition> replica() {
+        return replica;
+    }
+
+    /** Deploys the partition without a replica. */
+    public Future<String> deploy() {
+        deployed = context.owner().deployVerticle(verticle);
+        return deployed;
+    }
+
+    /** Passes the reported leader and replicas on to the routing. */
+    public void follow(ClusterView now) {
+        view = now;
+        if (now.isPlaced()) {
+            verticle.replicas(now.replicas(number));
+            verticle.leadership()
+                    .reported(now.leader(number).filter(leader -> !leader.equals(node)));
+        }
+    }
+
+    /**
+     * Starts a replica.
+     *
+     * @param onChange runs when it has caught up or has failed for the first time
+     * @return completes when it has moved to another node and its files are closed
+     */
+    public Future<Void> start(HostedPartition own, Runnable onChange) {
+        replica = Optional.of(own);
+        isReady = false;
+        changing =
+                own.deploy()
+                        .compose(
+                                done ->
+                                        view.isPlaced()
+                                                ? Future.succeededFuture()
+                                                : verticle.serve());
+        home(own.watch().failedOnce()).onSuccess(done -> onChange.run());
+        home(changing.compose(done -> own.ready()).compose(done -> verticle.serve()))
+                .onSuccess(
+                        done -> {
+                            isReady = true;
+                            onChange.run();
+                        });
+        return changing.compose(done -> home(own.watch().removed()))
+                .compose(
+                        done -> {
+                            LOG.info(
+                                    "partition {} has moved to other nodes, and is deleted here",
+                                    number);
+                            replica = Optional.empty();
+                            isReady = false;
+                            changing = home(own.end());
+                            return changing;
+                        });
+    }
+
+    /** Whether requests are decided, and the partition does not wait for this node's replica. */
+    public boolean isServed() {
+        return isReady || (view.lead(number).isPresent() && view.isPlaced() && !isNeeded());
+    }
+
+    /** Whether its replica here has failed at least once. */
+    public boolean hasFailed() {
+        return replica.filter(own -> own.watch().failedOnce().isComplete()).isPresent();
+    }
+
+    /** Whether the partition is placed, and no node says that it leads. */
+    public boolean isLeaderless() {
+        return view.placement().of(number).isPresent() && view.leader(number).isEmpty();
+    }
+
+    /** The reason why the partition makes this node unready. A replica that moves in does not. */
+    public Optional<String> trouble() {
+        Optional<ReplicaStatus> standing = replica.map(own -> own.watch().standing());
+        Optional<Assignment> place = view.placement().of(number);
+        if (place.isEmpty()) {
+            return standing.filter(ReplicaStatus::isInTrouble).map(ReplicaStatus::trouble);
+        }
+        boolean isLed =
+                verticle.leadership().isHere()
+                        || view.leader(number).isPresent()
+                        || standing.flatMap(ReplicaStatus::leader).isPresent()
+                        || place.get().isFounding();
+        return standing.filter(own -> !own.isRunning() && (verticle.isLocal() || isNeeded()))
+                .map(ReplicaStatus::trouble)
+                .or(
+                        () ->
+                                isLed
+                                        ? Optional.empty()
+                                        : Optional.of(ReplicaStatus.atStart(number).trouble()));
+    }
+
+    /** Call once a second. */
+    public void share() {
+        replica.ifPresent(
+                own -> own.share(view.placement().of(number).map(place -> place.target().get(0))));
+    }
+
+    /** Finishes what is in flight and closes the log. */
+    public Future<Void> undeploy() {
+        return changing.transform(any -> deployed)
+                .transform(
+                        id ->
+                                id.succeeded()
+                                        ? context.owner().undeploy(id.result())
+                                        : Future.succeededFuture());
+    }
+
+    /**
+     * Whether this node is wanted, and votes or fills a gap; false while it takes over a replica.
+     */
+    private boolean isNeeded() {
+        List<String> voters = view.replicas(number);
+        return view.placement()
+                .of(number)
+                .filter(place -> place.nodes().contains(node))
+                .filter(place -> voters.contains(node) || voters.size() < place.nodes().size())
+                .isPresent();
+    }
+
+    private Future<Void> home(Future<Void> future) {
+        Promise<Void> here = Promise.promise();
+        future.onComplete(result -> context.runOnContext(nothing -> here.handle(result)));
+        return here.future();
+    }
+}

@@ -1,0 +1,36 @@
+package io.windlass.edge.http.pages;
+
+import io.vertx.core.Future;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+
+/** The answers of the routes that show and change the placement. Used on event loops. */
+public interface ClusterRoutes {
+    /** Stands in for a server that is no node of a cluster. */
+    ClusterRoutes NONE =
+            new ClusterRoutes() {
+                @Override
+                public Document state() {
+                    return out -> {};
+                }
+
+                @Override
+                public Future<Answer> rebalance(boolean isDryRun) {
+                    return Future.succeededFuture(Answer.done(state()));
+                }
+
+                @Override
+                public Future<Answer> remove(String node) {
+                    return Future.succeededFuture(Answer.done(state()));
+                }
+            };
+
+    /** The body of {@code GET /v1/cluster}. */
+    Document state();
+
+    /** Spreads the replicas evenly, or only lists the moves that this takes. */
+    Future<Answer> rebalance(boolean isDryRun);
+
+    /** Takes a node out of the cluster; the answer lists the partitions that it has left. */
+    Future<Answer> remove(String node);
+}

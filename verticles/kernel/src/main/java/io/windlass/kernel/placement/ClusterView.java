@@ -1,0 +1,157 @@
+package io.windlass.kernel.placement;
+
+import io.windlass.kernel.raft.ReplicaPlacement.Lead;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The cluster as one node sees it at one moment: its newest placement, and the reports of itself
+ * and the connected nodes. All of it may be stale. Immutable; any thread.
+ */
+public final class ClusterView {
+    /** The view of a node that knows nothing yet. */
+    public static final ClusterView EMPTY = new ClusterView(Placement.NONE, new TreeMap<>());
+
+    private final Placement placement;
+    private final SortedMap<String, NodeReport> reports;
+    private final Map<Integer, String> leaders = new HashMap<>();
+
+    ClusterView(Placement placement, SortedMap<String, NodeReport> reports) {
+        this.placement = placement;
+        this.reports = Collections.unmodifiableSortedMap(reports);
+        reports.forEach(
+                (node, report) ->
+                        report.leads()
+                                .forEach(
+                                        (partition, lead) -> {
+                                            if (lead.term() > term(partition)) {
+                                                leaders.put(partition, node);
+                                            }
+                                        }));
+    }
+
+    public Placement placement() {
+        return placement;
+    }
+
+    /** The reports of the nodes that are up, by name. The first two releases send none. */
+    public SortedMap<String, NodeReport> reports() {
+        return reports;
+    }
+
+    /** Whether there is a placement; without one every node has every partition. */
+    public boolean isPlaced() {
+        return placement.version() > 0;
+    }
+
+    /** Whether a node is this one, or is connected and has reported. */
+    public boolean isUp(String node) {
+        return reports.containsKey(node);
+    }
+
+    /** The node that says that it leads a partition, in the highest term. */
+    public Optional<String> leader(int partition) {
+        return Optional.ofNullable(leaders.get(partition));
+    }
+
+    /** The report of that leader. */
+    public Optional<Lead> lead(int partition) {
+        return leader(partition).map(node -> reports.get(node).leads().get(partition));
+    }
+
+    /** The term of that leader; 0 if none is known. */
+    public int term(int partition) {
+        return lead(partition).map(Lead::term).orElse(0);
+    }
+
+    /** The nodes with a voting replica, the leader first; without a leader, the assigned ones. */
+    public List<String> replicas(int partition) {
+        List<String> voters =
+                lead(partition)
+                        .map(Lead::voters)
+                        .or(() -> placement.of(partition).map(Assignment::nodes))
+                        .orElse(List.of());
+        return Stream.concat(leader(partition).stream(), voters.stream()).distinct().toList();
+    }
+
+    /** Whether the leader of the placement's group has reported this very placement. */
+    public boolean isCurrent() {
+        return placement.isComplete()
+                && leader(Placement.OWN_GROUP)
+                        .filter(node -> reports.get(node).placement() == placement.version())
+                        .isPresent();
+    }
+
+    /** Whether a node may get replicas now: it is up, and all nodes that are up connect to it. */
+    public boolean isUsable(String node) {
+        return isUp(node) && unaware(node).isEmpty();
+    }
+
+    /** The nodes whose settings lack {@code node}. */
+    public List<String> unaware(String node) {
+        return reports.keySet().stream()
+                .filter(other -> !reports.get(other).settings().nodes().contains(node))
+                .toList();
+    }
+
+    /** The moves that lead from the present replicas to the targets of {@code wanted}. */
+    public List<Move> moves(Placement wanted) {
+ List<Move> moves = new ArrayList<>();
+ for (int partition : wanted.partitions().keySet()) {
+   Assignment place = wanted.partitions().get(partition);
+   List<String> present = replicas(partition);
+   Iterator<String> from = difference(present, place.target(), place).iterator();
+   Iterator<String> to = difference(place.target(), present, place).iterator();
+   while (from.hasNext() || to.hasNext()) {
+     Optional<String> receiver = next(to);
+     OptionalInt percent = lead(partition).stream().flatMap(lead -> receiver.map(lead.learners()::get).stream()).mapToInt(Integer::intValue).findFirst();
+     moves.add(new Move(partition, next(from), receiver, percent));
+   }
+ }
+ return moves;
+}
+
+    /** The number of partitions with fewer voters that are up than their target has nodes. */
+    public long underReplicated() {
+        return placement.partitions().entrySet().stream()
+                .filter(
+                        one ->
+                                replicas(one.getKey()).stream().filter(this::isUp).count()
+                                        < one.getValue().target().size())
+                .count();
+    }
+
+    /** The nodes that are up and have files of a partition. */
+    Stream<String> holders(int partition) {
+        return reports.keySet().stream()
+                .filter(node -> reports.get(node).held().contains(partition));
+    }
+
+    /** Puts the node of the step that is under way first. */
+    private static List<String> difference(
+            List<String> some, List<String> others, Assignment place) {
+        return some.stream()
+                .filter(node -> !others.contains(node))
+                .sorted(
+                        Comparator.<String, Boolean>comparing(
+                                        node ->
+                                                place.nodes().contains(node)
+                                                        != place.target().contains(node))
+                                .thenComparing(Comparator.naturalOrder()))
+                .toList();
+    }
+
+    private static Optional<String> next(Iterator<String> nodes) {
+        return nodes.hasNext() ? Optional.of(nodes.next()) : Optional.empty();
+    }
+}

@@ -1,0 +1,93 @@
+package io.windlass.kernel.placement;
+
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.kernel.raft.ReplicaPlacement.Lead;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The state of one node, as it tells the others. Later versions may append fields.
+ *
+ * @param settings its settings
+ * @param format the event format that it writes
+ * @param cluster the id of the cluster whose data it has; empty for none
+ * @param placement the version of its placement
+ * @param held the partitions of which it has files or runs a replica
+ * @param leads the partitions that it leads
+ */
+public record NodeReport(
+        PlacementSettings settings,
+        int format,
+        String cluster,
+        long placement,
+        SortedSet<Integer> held,
+        SortedMap<Integer, Lead> leads) {
+    /** Whether it has a partition other than the placement's own. */
+    boolean hasData() {
+        return !held.isEmpty() && held.last() != Placement.OWN_GROUP;
+    }
+
+    void write(Sink sink) {
+        sink.text(settings.node()).text(settings.zone()).text(settings.version());
+        write(sink, settings.nodes());
+        sink.u8(settings.replicas()).u64(settings.bytesPerSecond());
+        sink.u16(format).text(cluster).u64(placement).u16(held.size());
+        held.forEach(sink::u16);
+        sink.u16(leads.size());
+        leads.forEach(
+                (partition, lead) -> {
+                    write(sink.u16(partition).u32(lead.term()), lead.voters());
+                    sink.u8(lead.learners().size());
+                    lead.learners().forEach((node, percent) -> sink.text(node).u8(percent));
+                });
+    }
+
+    static NodeReport read(Source source) {
+        PlacementSettings settings =
+                new PlacementSettings(
+                        source.text(),
+                        source.text(),
+                        source.text(),
+                        names(source),
+                        source.u8(),
+                        source.u64());
+        NodeReport read =
+                new NodeReport(
+                        settings,
+                        source.u16(),
+                        source.text(),
+                        source.u64(),
+                        new TreeSet<>(),
+                        new TreeMap<>());
+        for (int left = source.u16(); left > 0; left--) {
+            read.held.add(source.u16());
+        }
+        for (int left = source.u16(); left > 0; left--) {
+            int partition = source.u16();
+            Lead lead = new Lead(source.u32(), names(source), new TreeMap<>());
+            for (int learners = source.u8(); learners > 0; learners--) {
+                lead.learners().put(source.text(), source.u8());
+            }
+            read.leads.put(partition, lead);
+        }
+        return read;
+    }
+
+    private static void write(Sink sink, List<String> names) {
+        sink.u8(names.size());
+        names.forEach(sink::text);
+    }
+
+    private static List<String> names(Source source) {
+        List<String> names = new ArrayList<>();
+        for (int left = source.u8(); left > 0; left--) {
+            names.add(source.text());
+        }
+        return List.copyOf(names);
+    }
+}

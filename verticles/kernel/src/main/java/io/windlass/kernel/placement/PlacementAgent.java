@@ -1,0 +1,335 @@
+package io.windlass.kernel.placement;
+
+import io.windlass.kernel.log.LogSettings;
+import io.windlass.kernel.ports.Loop;
+import io.windlass.kernel.ports.PartitionPorts;
+import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.kernel.raft.RaftSettings;
+import io.windlass.kernel.raft.ReplicaFiles;
+import io.windlass.kernel.raft.ReplicaPlacement.Lead;
+import io.windlass.kernel.raft.ReplicaRemovedException;
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Follows the placement on one node: starts the replicas that the node should have, reports them,
+ * and runs the node's replica of the placement's own group. It never stops a replica; that is up to
+ * the replica's group.
+ *
+ * <p>Any thread may call. The work runs on one loop, which may wait for the disk.
+ */
+public final class PlacementAgent {
+    private static final long PERIOD_NANOS = 100_000_000L;
+    private static final long RESTART_NANOS = 1_000_000_000L;
+    private static final int SNAPSHOT_INTERVAL = 1_000;
+
+    private final PlacementSettings settings;
+    private final PartitionPorts world;
+    private final ReplicaLink peers;
+    private final LogSettings logSettings;
+    private final ReplicaHost host;
+    private final Loop loop;
+    private final Gossip gossip;
+    private final Edits edits;
+    private final SortedSet<Integer> held = new TreeSet<>();
+    private final SortedSet<Integer> opened = new TreeSet<>();
+    private final SortedMap<Integer, Seat> seats = new TreeMap<>();
+    private Placement placement = Placement.NONE;
+    private Optional<PlacementLog> log = Optional.empty();
+    private boolean isRunning;
+    private boolean isAwake;
+    private volatile ClusterView view = ClusterView.EMPTY;
+
+    /**
+     * @param world the ports of the placement's Raft group; the agent runs on its partition loop
+     * @param peers reaches the agents of the other nodes
+     * @param logSettings the log of that group, in {@link PlacementFile#DIRECTORY}
+     */
+    public PlacementAgent(
+            PlacementSettings settings,
+            PartitionPorts world,
+            ReplicaLink peers,
+            LogSettings logSettings,
+            ReplicaHost host) {
+        this.settings = settings;
+        this.world = world;
+        this.peers = peers;
+        this.logSettings = logSettings;
+        this.host = host;
+        this.loop = world.partitionLoop();
+        this.gossip = new Gossip(settings, peers, world.clock(), new Messages());
+        this.edits = new Edits(gossip, world.clock());
+    }
+
+    /**
+     * Reads the disk and begins to report. Call once, on the agent's loop.
+     *
+     * @param logs the logs of all partitions that the node may have
+     */
+    public void start(List<LogSettings> logs) throws IOException {
+        placement = PlacementFile.load(world.disk());
+        for (LogSettings one : Stream.concat(Stream.of(logSettings), logs.stream()).toList()) {
+            if (new ReplicaFiles(world.disk(), one).exist()) {
+                held.add(one.partition());
+            }
+        }
+        if (PlacementFile.isRemoved(world.disk())) {
+            host.removed();
+            return;
+        }
+        isRunning = true;
+        peers.open((node, message) -> loop.execute(() -> received(node, message)));
+        tick();
+    }
+
+    /** The newest view. */
+    public ClusterView view() {
+        return view;
+    }
+
+    /** Serves partitions from now on, and has those placed that do not exist yet. */
+    public void open(List<Integer> partitions) {
+        loop.execute(
+                () -> {
+                    opened.addAll(partitions);
+                    look();
+                });
+    }
+
+    /** The files of a replica have gone. A new one starts if the node is wanted again. */
+    public void deleted(int partition) {
+        loop.execute(
+                () -> {
+                    seats.remove(partition);
+                    held.remove(partition);
+                    look();
+                });
+    }
+
+    /**
+     * Edits the placement.
+     *
+     * @param change returns the placement of the view itself once the edit is in it
+     * @param onDone told on the agent's loop whether that was seen within ten seconds
+     */
+    public void edit(Function<ClusterView, Placement> change, Consumer<Boolean> onDone) {
+        loop.execute(
+                () -> {
+                    edits.add(change, onDone);
+                    look();
+                });
+    }
+
+    /** Gives the lead of the placement's group to another node. */
+    public void handOver() {
+        loop.execute(() -> log.ifPresent(PlacementLog::handOver));
+    }
+
+    /** Stops for good; {@code onDone} runs when the files are closed. */
+    public void stop(Runnable onDone) {
+        loop.execute(
+                () -> {
+                    isRunning = false;
+                    peers.close();
+                    log.ifPresent(PlacementLog::stop);
+                    world.raftLoop().execute(onDone);
+                });
+    }
+
+    private void received(String node, byte[] message) {
+        if (isRunning) {
+            gossip.received(node, message);
+        }
+    }
+
+    private void tick() {
+        if (isRunning) {
+            loop.schedule(this::tick, PERIOD_NANOS);
+            look();
+        }
+    }
+
+    /** Looks once after the tasks that are queued. */
+    private void wake() {
+        if (!isAwake) {
+            isAwake = true;
+            loop.execute(this::look);
+        }
+    }
+
+    private void look() {
+        isAwake = false;
+        if (!isRunning) {
+            return;
+        }
+        SortedMap<String, NodeReport> reports = gossip.exchange(report());
+        if (placement.version() != view.placement().version() || !reports.equals(view.reports())) {
+            view = new ClusterView(placement, reports);
+            seats.forEach(
+                    (partition, seat) -> seat.follow(view, partition, settings.bytesPerSecond()));
+            host.changed(view);
+        }
+        startReplicas();
+        if (edits.isEmpty()
+                && view.isCurrent()
+                && !placement.partitions().keySet().containsAll(opened)) {
+            edits.add(
+                    now -> Planner.complete(now.placement(), opened, now::isUsable), isDone -> {});
+        }
+        edits.look(view);
+        if (log.filter(own -> own.continues(placement)).isPresent()
+                && view.leader(Placement.OWN_GROUP).isPresent()) {
+            Steps.next(view, settings, () -> HexFormat.of().toHexDigits(world.entropy().next()))
+                    .ifPresent(log.get()::propose);
+        }
+    }
+
+    private NodeReport report() {
+        SortedMap<Integer, Lead> leads = new TreeMap<>();
+        seats.forEach(
+                (partition, seat) -> seat.lead().ifPresent(lead -> leads.put(partition, lead)));
+        return new NodeReport(
+                settings,
+                host.format(),
+                host.cluster(),
+                placement.version(),
+                new TreeSet<>(held),
+                leads);
+    }
+
+    private void startReplicas() {
+        int own = Placement.OWN_GROUP;
+        if (!seats.containsKey(own) && (view.isPlaced() ? isDue(own) : mayFoundPlacement())) {
+            startLog(seat(own));
+        }
+        boolean hasAll = !view.isPlaced() && hasAll();
+        for (int partition : opened) {
+            if (!seats.containsKey(partition) && (hasAll || isDue(partition))) {
+                host.start(partition, seat(partition));
+            }
+        }
+    }
+
+    /** An old placement may call a group unfounded that has since moved to other nodes. */
+    private boolean isDue(int partition) {
+        return held.contains(partition)
+                || placement
+                        .of(partition)
+                        .filter(place -> place.nodes().contains(settings.node()))
+                        .filter(place -> !place.isFounding() || view.isCurrent())
+                        .isPresent();
+    }
+
+    /** All nodes found the group together, so none of them is older or has a placement. */
+    private boolean mayFoundPlacement() {
+        return settings.replicas() > 0 && (host.format() >= Placement.FORMAT || !hasAll());
+    }
+
+    /** Without a placement, only an empty node of a new or placed cluster waits for one. */
+    private boolean hasAll() {
+        return settings.replicas() == 0
+                || host.hasOlderPeer()
+                || view.reports().values().stream()
+                        .anyMatch(one -> one.placement() == 0 && one.hasData());
+    }
+
+    private Seat seat(int partition) {
+        Seat seat = new Seat(() -> loop.execute(this::wake));
+        seat.follow(view, partition, settings.bytesPerSecond());
+        seats.put(partition, seat);
+        held.add(partition);
+        return seat;
+    }
+
+    private void startLog(Seat seat) {
+        RaftSettings raft =
+                new RaftSettings(
+                        settings.node(), settings.nodes(), logSettings, SNAPSHOT_INTERVAL, seat);
+        log = Optional.of(new PlacementLog(world, raft, this::decided, this::logFailed));
+        log.get().start();
+    }
+
+    private void logFailed(Throwable cause) {
+        log = Optional.empty();
+        if (!(cause instanceof ReplicaRemovedException)) {
+            restartLog(cause);
+            return;
+        }
+        try {
+            new ReplicaFiles(world.disk(), logSettings).delete();
+            deleted(Placement.OWN_GROUP);
+        } catch (IOException e) {
+            host.failed(e);
+            loop.schedule(() -> logFailed(cause), RESTART_NANOS);
+        }
+    }
+
+    private void restartLog(Throwable cause) {
+        host.failed(cause);
+        loop.schedule(() -> seats.remove(Placement.OWN_GROUP), RESTART_NANOS);
+    }
+
+    private void decided(Placement next) {
+        if (log.filter(own -> own.continues(next)).isPresent()) {
+            gossip.announce(next);
+        }
+        adopt(next);
+    }
+
+    private void adopt(Placement next) {
+        boolean isForeign = placement.version() > 0 && !next.cluster().equals(placement.cluster());
+        if (!isRunning || isForeign || next.version() <= placement.version()) {
+            return;
+        }
+        String self = settings.node();
+        try {
+            boolean wasMember =
+                    placement.is(self, PlacedNode.State.ACTIVE)
+                            || placement.is(self, PlacedNode.State.LEAVING);
+            if (wasMember && next.is(self, PlacedNode.State.REMOVED)) {
+                PlacementFile.markRemoved(world.disk());
+                isRunning = false;
+                host.removed();
+                return;
+            }
+            PlacementFile.save(world.disk(), next);
+            placement = next;
+            wake();
+        } catch (IOException e) {
+            host.failed(e);
+        }
+    }
+
+    private final class Messages implements Gossip.Receiver {
+        @Override
+        public Placement placement() {
+            return placement;
+        }
+
+        @Override
+        public void committed(Placement next) {
+            adopt(next);
+        }
+
+        @Override
+        public void proposed(Placement next) {
+            if (next.version() == placement.version() + 1) {
+                log.filter(own -> own.continues(placement)).ifPresent(own -> own.propose(next));
+            }
+        }
+
+        @Override
+        public void changed() {
+            wake();
+        }
+    }
+}

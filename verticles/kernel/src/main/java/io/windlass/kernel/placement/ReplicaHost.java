@@ -1,0 +1,31 @@
+package io.windlass.kernel.placement;
+
+import io.windlass.kernel.raft.ReplicaPlacement;
+
+/** The node that a {@link PlacementAgent} directs. Called on the agent's loop. */
+public interface ReplicaHost {
+    /**
+     * Starts a replica, from its files if there are any. When it fails with a {@link
+     * io.windlass.kernel.raft.ReplicaRemovedException}, the host stops it, deletes its files and
+     * calls {@link PlacementAgent#deleted}.
+     */
+    void start(int partition, ReplicaPlacement placement);
+
+    /** The view has changed. Called before the replicas that follow from it are started. */
+    void changed(ClusterView view);
+
+    /** The node is no part of the cluster any more, and has to stop. */
+    void removed();
+
+    /** The placement could not be written. The agent tries again. */
+    void failed(Throwable cause);
+
+    /** The event format that the node writes. */
+    int format();
+
+    /** The id of the cluster whose data the node has; empty if none is known. */
+    String cluster();
+
+    /** Whether another node runs a version that knows no placement. */
+    boolean hasOlderPeer();
+}
