@@ -9,7 +9,8 @@ http:
                     # empty: the one that it listens on
   loops: 0          # dedicated event loops for HTTP; 0: one for each spare processor, or else HTTP
                     # shares the loops of the partitions
-  keys: []          # API keys, as --new-key prints them; empty: no authentication. SIGHUP reloads them
+  keys: []          # API keys, as windlass keys new prints them; empty: no authentication. SIGHUP
+                    # reloads them
   origins: []       # sites whose pages may call without a token (CORS), such as https://admin.example
   rate: 0           # rate limit for each key, in requests a second; 0: none. Each item of a batch and
                     # each line of a stream counts: they are served, and the next request gets 429
@@ -176,7 +177,8 @@ inbox:
 
 log:
   segment:
-    bytes: 268435456   # the size of a log segment, which is preallocated; at least 1 MiB
+    bytes: auto        # the size of a log segment, which is preallocated; at least 1 MiB. auto: 256 MiB,
+                       # but 16 MiB with a heap below 448 MiB
   archive:
     days: auto         # the age at which segments of money are compressed into data.dir/archive; 0: at
                        # once; or never. auto: 7, but never in a data directory of an earlier version

@@ -3,6 +3,7 @@ package io.windlass.server;
 import ch.qos.logback.classic.LoggerContext;
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.edge.json.JsonWriter;
+import io.windlass.server.admin.NewKey;
 import io.windlass.server.config.FileLimit;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.HttpConfig;
@@ -32,6 +33,9 @@ import org.slf4j.LoggerFactory;
  * <p>Exit codes: 0 after a clean stop, 1 when the node cannot go on, 2 for wrong settings.
  */
 public final class Main {
+    /** First, so that it runs while logging and the settings are loaded. */
+    private static final Thread LOADING_FEATURES = loadFeatures();
+
     private static final Logger LOG = LoggerFactory.getLogger(Main.class);
     private static final int STOP_SECONDS = 20;
     private static final int FAILED = 1;
@@ -49,17 +53,19 @@ public final class Main {
             run(() -> SettingsReader.read(List.of(arguments), System.getenv()));
         } catch (SettingsException e) {
             end(WRONG_SETTINGS, e.getMessage());
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | InterruptedException | RuntimeException e) {
             end(FAILED, words(e));
         }
     }
 
-    private static void run(Supplier<Settings> reader) throws IOException {
+    private static void run(Supplier<Settings> reader) throws IOException, InterruptedException {
         Settings settings = reader.get();
         FileDisk disk =
                 disk(
                         Path.of(settings.text(Setting.DATA_DIR)),
                         settings.count(Setting.DISK_RESERVE_BYTES));
+        // Two threads that initialize the same classes could wait for each other.
+        LOADING_FEATURES.join();
         NodeConfig config = NodeConfig.of(settings, new GroupCounts(disk));
         LOG.info("{}", BuildInfo.OWN);
         LOG.info("starting; settings: {}", settings.changes());
@@ -87,6 +93,14 @@ public final class Main {
         node.start()
                 .onSuccess(port -> ready(config, port))
                 .onFailure(problem -> end(FAILED, "cannot start: " + words(problem)));
+    }
+
+    /** Describing the records of all systems takes a quarter of a start, and needs no setting. */
+    private static Thread loadFeatures() {
+        Thread loading = new Thread(Features::load, "load-features");
+        loading.setDaemon(true);
+        loading.start();
+        return loading;
     }
 
     private static void reload(Node node, Supplier<Settings> reader) {

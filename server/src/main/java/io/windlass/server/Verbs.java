@@ -1,12 +1,15 @@
 package io.windlass.server;
 
+import io.windlass.server.admin.KeysVerbs;
+import io.windlass.server.admin.NewKey;
+import io.windlass.server.admin.StatusVerb;
 import io.windlass.server.backup.Backup;
 import io.windlass.server.cli.Terminal;
 import io.windlass.server.cli.VerbRunner;
 import io.windlass.server.demo.Demo;
 import io.windlass.server.imports.Import;
 import io.windlass.server.process.BuildInfo;
-import io.windlass.server.replay.ReplayCommand;
+import io.windlass.server.replay.ReplayVerb;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -46,8 +49,10 @@ import picocli.CommandLine.Spec;
         },
         subcommands = {
             Verbs.Serve.class,
+            StatusVerb.class,
+            KeysVerbs.class,
             Backup.class,
-            ReplayCommand.class,
+            ReplayVerb.class,
             Import.class,
             Demo.class,
             Verbs.Await.class,

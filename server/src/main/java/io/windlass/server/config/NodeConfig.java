@@ -64,7 +64,6 @@ public record NodeConfig(
         AccessConfig access,
         Systems systems,
         MemoryBudget memory) {
-    private static final int SEGMENT_BYTES_MIN = 1 << 20;
     private static final int INBOX_COMMANDS_MAX = 1 << 20;
     private static final int SNAPSHOT_INTERVAL = 10_000;
     private static final int IDS_SEALED_MAX = 1 << 26;
@@ -76,8 +75,7 @@ public record NodeConfig(
         MemoryBudget memory = MemoryBudget.of(settings, systems, Runtime.getRuntime().maxMemory());
         HttpConfig http = HttpConfig.of(settings, memory);
         int loops = settings.number(Setting.HTTP_LOOPS, 0, 64);
-        int segment =
-                settings.number(Setting.LOG_SEGMENT_BYTES, SEGMENT_BYTES_MIN, Integer.MAX_VALUE);
+        int segment = PartitionFiles.segmentBytes(settings, memory.heapBytes());
         Limits usual = Limits.DEFAULT;
         Limits limits =
                 new Limits(

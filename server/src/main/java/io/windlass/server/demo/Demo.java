@@ -1,9 +1,12 @@
 package io.windlass.server.demo;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.windlass.server.cli.Subcommand;
 import io.windlass.server.cli.TargetOptions;
+import io.windlass.server.cli.TextTable;
+import io.windlass.server.demo.sample.LivingSample;
 import io.windlass.server.imports.payments.Hints;
 import io.windlass.server.imports.payments.PaymentFormat;
 import io.windlass.server.imports.rows.UnclearFileException;
@@ -13,13 +16,18 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code windlass demo}. */
 @Command(
         name = "demo",
-        description = "Posts the transfers of a CSV file, or generated ones, to a node.")
+        description = {
+            "Loads a small sample of all systems into a node, or posts the transfers of a file.",
+            "The names of the sample begin with sample-, and its money is the currency SAMPLE.",
+            "A second run adds only what is missing. The key needs read, write and operate."
+        })
 public final class Demo extends Subcommand {
     @Mixin private DemoOptions options;
     @Mixin private TargetOptions target;
@@ -33,13 +41,46 @@ public final class Demo extends Subcommand {
             }
             post(options.file.get(), target.connect(terminal()));
         } else if (!options.sample) {
-            throw usage("name a FILE.csv, or use --sample");
+            runSample();
         } else if (options.out.isPresent()) {
             Sample.write(options.out.get(), options.seed, options.lines);
             terminal().err().println("wrote " + options.lines + " lines to " + options.out.get());
         } else {
             postGenerated();
         }
+    }
+
+    private void runSample() throws IOException {
+        NodeApi node = target.connect(terminal());
+        LivingSample sample = new LivingSample(node, bar());
+        List<LivingSample.Part> parts = options.remove ? sample.remove() : sample.load();
+        TextTable table = new TextTable("SYSTEM", "STATE", options.remove ? "STAYS" : "CONTENT");
+        JsonArray systems = new JsonArray();
+        for (LivingSample.Part part : parts) {
+            table.add(part.system(), part.state(), part.detail());
+            systems.add(
+                    JsonObject.of(
+                            "system",
+                            part.system(),
+                            "state",
+                            part.state(),
+                            "detail",
+                            part.detail()));
+        }
+        String next =
+                options.remove
+                        ? "The log keeps its events."
+                        : "See it at "
+                                + node.address().resolve("/")
+                                + ". --live SECONDS moves it, --remove removes it.";
+        print(JsonObject.of("systems", systems), table + "\n\n" + next);
+        terminal().out().flush();
+        for (LivingSample.Part part : parts) {
+            if (part.hasFailed()) {
+                throw new IOException(part.system() + ": " + part.detail());
+            }
+        }
+        sample.live(options.liveSeconds);
     }
 
     private void postGenerated() throws IOException, InterruptedException {
@@ -86,7 +127,8 @@ public final class Demo extends Subcommand {
         }
         if (!result.isDelivered()) {
             throw new IOException(
-                    "not every line got an answer; run it again, what was posted is not posted twice");
+                    "not every line got an answer; run it again, what was posted is not"
+                            + " posted twice");
         }
     }
 

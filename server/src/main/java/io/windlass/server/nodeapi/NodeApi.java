@@ -29,6 +29,7 @@ public final class NodeApi {
     private static final long TIMEOUT_MILLIS = 60_000;
     private static final int PROBLEM = 300;
     private static final int UNAUTHENTICATED = 401;
+    private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
 
     private final Vertx vertx;
@@ -43,6 +44,11 @@ public final class NodeApi {
             return body.length() > 0 && body.getByte(0) == '{'
                     ? body.toJsonObject()
                     : new JsonObject();
+        }
+
+        /** Whether the key is missing, wrong, or lacks a right. */
+        public boolean isDenied() {
+            return status == UNAUTHENTICATED || status == FORBIDDEN;
         }
 
         /** The reason of a refusal. */
@@ -88,18 +94,26 @@ public final class NodeApi {
 
     /** Sends a request; {@code type} is the media type of its body and of the answer. */
     public Future<Response> request(String method, String path, String type, Buffer body) {
+        return request(method, path, headers(type), body);
+    }
+
+    private Future<Response> request(String method, String path, MultiMap headers, Buffer body) {
         RequestOptions options =
                 new RequestOptions()
                         .setMethod(HttpMethod.valueOf(method))
                         .setAbsoluteURI(node.resolve(path).toASCIIString())
-                        .setTimeout(TIMEOUT_MILLIS)
-                        .putHeader("Accept", type)
-                        .putHeader("Content-Type", type);
+                        .setTimeout(TIMEOUT_MILLIS);
+        headers.forEach(header -> options.putHeader(header.getKey(), header.getValue()));
         if (!key.isEmpty()) {
             options.putHeader("Authorization", "Bearer " + key);
         }
         return client.request(options)
                 .compose(request -> request.send(body).compose(NodeApi::read));
+    }
+
+    /** The headers of a request whose body and answer have this media type. */
+    public static MultiMap headers(String type) {
+        return MultiMap.caseInsensitiveMultiMap().add("Accept", type).add("Content-Type", type);
     }
 
     private static Future<Response> read(HttpClientResponse response) {
@@ -110,8 +124,14 @@ public final class NodeApi {
     /** Sends a request and waits for its response. */
     public Response exchange(String method, String path, String type, Buffer body)
             throws IOException {
+        return exchange(method, path, headers(type), body);
+    }
+
+    /** The same with any headers. */
+    public Response exchange(String method, String path, MultiMap headers, Buffer body)
+            throws IOException {
         try {
-            return request(method, path, type, body)
+            return request(method, path, headers, body)
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join();
@@ -150,7 +170,12 @@ public final class NodeApi {
 
     /** Sends a document and returns the answer; throws if the node refuses it. */
     public JsonObject send(String method, String path, JsonObject body) throws IOException {
-        return success(path, exchange(method, path, JSON, body.toBuffer()));
+        return send(method, path, body.toBuffer());
+    }
+
+    /** The same for any body, also an empty one. */
+    public JsonObject send(String method, String path, Buffer body) throws IOException {
+        return success(path, exchange(method, path, JSON, body));
     }
 
     private JsonObject success(String path, Response response) throws IOException {

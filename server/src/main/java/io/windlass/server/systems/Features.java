@@ -69,4 +69,9 @@ public final class Features {
         KeySecret key = KeySecret.draw(entropy::next);
         return new KeysFeature.Drawn(key.id(), key.text(), key.hash().text());
     }
+
+    /** Initializes the classes of all features, ahead of their first use. */
+    public static void load() {
+        all().forEach(Feature::endpoints);
+    }
 }

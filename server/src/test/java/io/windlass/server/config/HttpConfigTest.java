@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.server.NewKey;
+import io.windlass.server.admin.NewKey;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
 import io.windlass.server.settings.SettingsReader;

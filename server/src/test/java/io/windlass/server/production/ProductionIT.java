@@ -7,20 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.vertx.core.Vertx;
 import io.windlass.base.client.Await;
 import io.windlass.base.client.FreePort;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.server.cli.VerbRun;
 import io.windlass.server.it.friends.LivePhone;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
-import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
 import java.io.Writer;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
@@ -126,26 +123,20 @@ class ProductionIT {
     }
 
     @Test
-    void theCommandsTrustANodeByItsAuthorityAndSayWhenTheyDoNot() throws IOException {
-        Vertx vertx = Vertx.vertx();
-        try {
-            URI node = cluster.client(1, ONE).base();
-            NodeApi trusting =
-                    new NodeApi(
-                            vertx,
-                            node,
-                            cluster.key(ONE),
-                            Optional.of(directory.resolve("tls/authority.crt")));
-            NodeApi doubting = new NodeApi(vertx, node, cluster.key(ONE), Optional.empty());
-
-            assertTrue(trusting.get("/v1/currencies").isPresent());
-            String why =
-                    assertThrows(IOException.class, () -> doubting.get("/v1/currencies"))
-                            .getMessage();
-            assertTrue(why.contains("--cacert"), why);
-        } finally {
-            vertx.close().await();
-        }
+    void theDemoFillsAllSystemsOfANodeThatItTrustsByItsAuthority() {
+        Map<String, String> variables =
+                Map.of(
+                        "WINDLASS_TARGET",
+                        cluster.address(2).toString(),
+                        "WINDLASS_KEY",
+                        cluster.key(ProductionCluster.OPERATOR));
+        String authority = "--cacert=" + cluster.authority();
+        VerbRun.with(variables, "demo").refused(1, "--cacert");
+        String loaded = VerbRun.with(variables, "demo", authority, "--live=1").done().output();
+        assertEquals(8, loaded.lines().filter(line -> line.contains(" loaded ")).count(), loaded);
+        VerbRun.with(variables, "demo", authority, "--remove").done();
+        Client owner = cluster.client(1, ProductionCluster.OPERATOR);
+        owner.get("/v1/accounts/sample-bank?consistency=strong").has("/posted", "0.00");
     }
 
     @Test

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.base.client.Await;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.production.MainFlow;
 import io.windlass.server.production.ProductionCluster;
@@ -72,7 +73,11 @@ class UpgradeIT {
         upgrade(1, newer);
         upgrade(2, newer);
         Client operator = cluster.client(1, OPERATOR);
-        operator.post("/v1/cluster/format", "").expect(200).has("/format", "" + from.format());
+        Got held =
+                operator.post("/v1/cluster/format", "")
+                        .expect(200)
+                        .has("/format", "" + from.format());
+        assertEquals(1, held.json().path("held_back_by").size(), held::body);
         isMixed = false;
         cluster.restart(3, newer);
         upgraded.add(3);

@@ -4,10 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SettingsReaderTest {
     @Test
@@ -66,5 +70,63 @@ class SettingsReaderTest {
         Settings absolute =
                 new SettingsReader(caller).arguments(List.of("--set", "data.dir=/y")).settings();
         assertEquals("/y", absolute.text(Setting.DATA_DIR));
+    }
+
+    @Test
+    void aSecretComesFromAFileByEachSourceAndTheLastSourceWins(@TempDir Path place)
+            throws IOException {
+        Path secret = Files.writeString(place.resolve("secret"), "\uFEFF sk_1 \r\n");
+        Path yaml =
+                Files.writeString(place.resolve("a.yaml"), "stripe: {key: {file: " + secret + "}}");
+        for (SettingsReader reader :
+                List.of(
+                        new SettingsReader().file(yaml),
+                        new SettingsReader(place)
+                                .environment(Map.of("WINDLASS_STRIPE_KEY_FILE", "secret")),
+                        new SettingsReader()
+                                .arguments(
+                                        List.of(
+                                                "--set",
+                                                "stripe.key=x",
+                                                "--set",
+                                                "stripe.key.file=" + secret)))) {
+            assertEquals("sk_1", reader.settings().text(Setting.STRIPE_KEY));
+            assertEquals("stripe.key=(set, not shown)", reader.settings().changes());
+            reader.arguments(List.of("--set", "stripe.key=sk_2"));
+            assertEquals("sk_2", reader.settings().text(Setting.STRIPE_KEY));
+        }
+    }
+
+    @Test
+    void aFileOfKeysHasOneInEachLineAndIsNeverTakenForNoKeys(@TempDir Path place)
+            throws IOException {
+        Path file = place.resolve("keys");
+        SettingsReader reader =
+                new SettingsReader().arguments(List.of("--set", "http.keys.file=" + file));
+        assertTrue(
+                assertThrows(SettingsException.class, reader::settings)
+                        .getMessage()
+                        .contains("no such file"));
+        Files.writeString(file, " \n");
+        assertTrue(
+                assertThrows(SettingsException.class, reader::settings)
+                        .getMessage()
+                        .contains("is empty"));
+        Files.writeString(file, "a\n", StandardCharsets.UTF_16);
+        assertTrue(
+                assertThrows(SettingsException.class, reader::settings)
+                        .getMessage()
+                        .contains("UTF-8"));
+        Files.writeString(file, "a\n\nb\n");
+        assertEquals(List.of("a", "b"), reader.settings().list(Setting.HTTP_KEYS));
+        Map<String, String> both =
+                Map.of("WINDLASS_HTTP_KEYS", "a", "WINDLASS_HTTP_KEYS_FILE", "b");
+        assertThrows(SettingsException.class, () -> new SettingsReader().environment(both));
+    }
+
+    @Test
+    void aNodeStartsInAShellThatHasTheVariablesOfTheOtherVerbs() {
+        Map<String, String> variables = Map.of("WINDLASS_KEY", "k", "WINDLASS_TARGET", "a:1");
+        assertEquals("none", new SettingsReader().environment(variables).settings().changes());
     }
 }

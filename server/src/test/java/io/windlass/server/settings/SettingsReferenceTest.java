@@ -36,7 +36,7 @@ class SettingsReferenceTest {
                                     + " to conf/windlass.yaml, a level for each word,"
                                     + " with its default \""
                                     + setting.defaultValue()
-                                    + "\" and a comment behind it: # what it sets; what 0 or empty means");
+                                    + "\" and a comment behind it");
         }
         assertEquals(
                 "none",

@@ -59,6 +59,8 @@ public final class Workplace implements AutoCloseable {
         for (int i = 0; i < NODES; i++) {
             ports.put(Integer.toString(FIRST_NODE + i), Integer.toString(cluster.base() + i));
         }
+        Path lib = Project.root().resolve("server/" + Program.target() + "/lib");
+        Files.createSymbolicLink(project.resolve("lib"), lib);
         this.bin = Files.createDirectory(directory.resolve("bin"));
         Files.createSymbolicLink(
                 bin.resolve("windlass"), Project.root().resolve("scripts/windlass"));
@@ -120,6 +122,7 @@ public final class Workplace implements AutoCloseable {
         }
         cluster.releasePorts();
         Files.delete(bin.resolve("windlass"));
+        Files.delete(project.resolve("lib"));
         for (String folder : FOLDERS) {
             Files.delete(project.resolve(folder));
         }
@@ -149,10 +152,7 @@ public final class Workplace implements AutoCloseable {
 
     private String withOwnPorts(String text) {
         String all = "[" + cluster.base() + "-" + (cluster.base() + NODES - 1) + "]";
-        String replaced =
-                text.replace("808[1-3]", all)
-                        .replace("localhost", "127.0.0.1")
-                        .replace("target-run", Program.target());
+        String replaced = text.replace("808[1-3]", all).replace("localhost", "127.0.0.1");
         for (Map.Entry<String, String> port : ports.entrySet()) {
             replaced = replaced.replaceAll("\\b" + port.getKey() + "\\b", port.getValue());
         }

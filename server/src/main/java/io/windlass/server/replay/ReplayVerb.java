@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
             "Rebuilds the state of a node from its log alone, and compares it with the snapshots.",
             "Changes nothing. Exits with 1 if the log is damaged, and with 3 if something differs."
         })
-public final class ReplayCommand extends Subcommand {
+public final class ReplayVerb extends Subcommand {
     @Mixin private ReplayOptions options;
     @Mixin private DataOptions data;
 

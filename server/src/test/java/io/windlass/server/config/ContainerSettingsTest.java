@@ -1,0 +1,101 @@
+package io.windlass.server.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.windlass.edge.listener.Address;
+import io.windlass.server.it.harness.Project;
+import io.windlass.server.settings.Setting;
+import io.windlass.server.settings.Settings;
+import io.windlass.server.settings.SettingsException;
+import io.windlass.server.settings.SettingsReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The settings that a node in a container gets. */
+class ContainerSettingsTest {
+    private static final Path FILES = Project.root().resolve("server/src/main/package/container");
+
+    @Test
+    void eachNodeOfTheComposeFileIsAPeerUnderTheNameOfItsService() throws IOException {
+        JsonNode compose = new YAMLMapper().readTree(FILES.resolve("compose.yaml").toFile());
+        for (Map.Entry<String, JsonNode> service : compose.path("services").properties()) {
+            Map<String, String> variables = new HashMap<>();
+            for (JsonNode some :
+                    List.of(compose.path("x-settings"), service.getValue().path("environment"))) {
+                some.properties()
+                        .forEach(one -> variables.put(one.getKey(), one.getValue().asText()));
+            }
+            assertPeer(service.getKey(), service.getKey(), variables);
+        }
+        assertEquals(3, compose.path("services").size());
+    }
+
+    @Test
+    void eachPodIsAPeerUnderItsNameInTheHeadlessService() throws IOException {
+        String[] documents =
+                Files.readString(FILES.resolve("kubernetes.yaml")).split("\n---\n", -1);
+        JsonNode set = new YAMLMapper().readTree(documents[documents.length - 1]);
+        assertEquals(3, set.at("/spec/replicas").asInt());
+        for (int i = 0; i < 3; i++) {
+            String pod = set.at("/metadata/name").asText() + "-" + i;
+            Map<String, String> variables = new HashMap<>();
+            for (JsonNode one : set.at("/spec/template/spec/containers/0/env")) {
+                variables.put(one.path("name").asText(), one.path("value").asText(pod));
+            }
+            assertPeer(pod, pod + "." + set.at("/spec/serviceName").asText(), variables);
+        }
+    }
+
+    private static void assertPeer(String node, String host, Map<String, String> variables) {
+        PeerConfig peers =
+                PeerConfig.of(
+                        new SettingsReader()
+                                .environment(variables)
+                                .arguments(List.of("--set", "http.keys="))
+                                .settings());
+        assertEquals(node, peers.node());
+        assertEquals(3, peers.names().size());
+        assertEquals(host, peers.nodes().get(node).host());
+        assertEquals(Optional.of("0.0.0.0"), peers.listenHost());
+    }
+
+    @Test
+    void aPeerListensOnAnotherHostOrPortThanItsName() {
+        assertEquals(Optional.of(new Address("::", 7100)), listen("[::]").listen());
+        assertEquals(Optional.of(new Address("10.0.0.1", 7200)), listen("10.0.0.1:7200").listen());
+        assertEquals(Optional.of("one.example"), listen("").listenHost());
+        for (String wrong : List.of("::", "a:0", "a:65536", "a:b")) {
+            assertThrows(SettingsException.class, () -> listen(wrong), wrong);
+        }
+    }
+
+    private static PeerConfig listen(String text) {
+        return PeerConfig.of(
+                new Settings(
+                        Map.of(
+                                Setting.PEERS_NODES,
+                                "1=one.example:7100",
+                                Setting.PEERS_LISTEN,
+                                text)));
+    }
+
+    @Test
+    void aSmallHeapGetsSmallSegmentsWithFramesOfTheUsualSize() {
+        Settings usual = new Settings(Map.of());
+        int small = PartitionFiles.segmentBytes(usual, 200 << 20);
+        int large = PartitionFiles.segmentBytes(usual, 1 << 30);
+        assertEquals(List.of(16 << 20, 256 << 20), List.of(small, large));
+        assertEquals(PartitionFiles.frameBytesMax(large), PartitionFiles.frameBytesMax(small));
+        Settings named = new Settings(Map.of(Setting.LOG_SEGMENT_BYTES, "268435456"));
+        assertEquals(large, PartitionFiles.segmentBytes(named, 200 << 20));
+    }
+}
