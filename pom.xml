@@ -434,6 +434,9 @@
                    serial: nothing here is serialized. -->
               <arg>-Xlint:all,-classfile,-processing,-serial</arg>
               <arg>${javac.werror}</arg>
+              <!-- By default each shape of string concatenation generates a class when it first runs,
+                   which delays a start. -->
+              <arg>-XDstringConcat=inline</arg>
               <!-- The next two are what Error Prone asks of javac. -->
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
@@ -494,6 +497,21 @@
               </goals>
             </execution>
           </executions>
+        </plugin>
+        <!-- The SBOM of scripts/package, which names the directory. -->
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.1</version>
+          <configuration>
+            <projectType>application</projectType>
+            <includeProvidedScope>false</includeProvidedScope>
+            <includeLicenseText>true</includeLicenseText>
+            <skipNotDeployed>false</skipNotDeployed>
+            <outputReactorProjects>false</outputReactorProjects>
+            <outputFormat>json</outputFormat>
+            <outputDirectory>${sbom.directory}</outputDirectory>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>

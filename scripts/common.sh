@@ -55,9 +55,9 @@ jdk_between() {
     done
 }
 
-# options_file HOME: the JVM options that fit the JDK there; JDK 24 demands some that 17 refuses.
+# options_file HOME: the JVM options that fit the JDK or runtime there; JDK 24 demands some that 17 refuses.
 options_file() {
-    if [[ $(java_major "$1") -ge 24 ]]; then
+    if grep -qsE '^JAVA_VERSION="(2[4-9]|[3-9][0-9])' "$1/release"; then
         echo "$root/conf/jvm-25.options"
     else
         echo "$root/conf/jvm-17.options"
@@ -109,7 +109,7 @@ build() (
     fi
     need mvn maven
     say "building"
-    touch "$out/started"
+    commit > "$out/started"
     JAVA_HOME=$1 mvn -f "$root/pom.xml" -B -ntp -q -Pfast -Dtarget.name="$target" -Dbuild.commit="$(commit)" \
         package -DskipTests dependency:build-classpath \
         -Dmdep.includeScope=test -Dmdep.outputFile="$target/class.path" 8>&- 9>&- >&2
@@ -157,19 +157,31 @@ archive_classes() (
     exec 9> "server/$2/archive.lock"
     flock 9
     [[ ! $archive -nt server/$2/windlass-server.jar ]] || exit 0
+    dump_classes "$1" "server/$2/windlass-server.jar:server/$2/lib/*" "$archive"
+)
+
+# dump_classes HOME CLASS_PATH ARCHIVE: starts and stops a node in the current directory, which has conf, to
+# write the archive.
+dump_classes() (
     # This node has nothing to do with the settings of the one that is wanted, say its peers.
     for variable in "${!WINDLASS_@}"; do unset "$variable"; done
     data=$(mktemp -d)
     trap 'rm -rf "$data"' EXIT
-    coproc node {
-        exec "$1/bin/java" "@$(options_file "$1")" -XX:ArchiveClassesAtExit="$archive" \
+    coproc started {
+        exec "$1/bin/java" "@$(options_file "$1")" -XX:ArchiveClassesAtExit="$3" \
             -Dlogback.configurationFile=conf/logging.xml \
-            -cp "server/$2/windlass-server.jar:server/$2/lib/*" io.windlass.server.Main --settings /dev/null \
+            -cp "$2" io.windlass.server.Main --settings /dev/null \
             --set "data.dir=$data" --set http.port=0 --set binary.port=0 2> /dev/null
     }
-    pid=$node_PID
+    pid=$started_PID
     # Without the archive a start takes longer, no more: whatever is wrong here, the next one says.
-    read -r <&"${node[0]}" || true
+    # A first request loads the classes of HTTP and of the wallet's path.
+    if read -r _ address <&"${started[0]}" && exec {socket}<> "/dev/tcp/127.0.0.1/${address##*:}"; then
+        printf '%s\r\n' 'PUT /v1/accounts/a HTTP/1.1' 'Host: localhost' 'Content-Type: application/json' \
+            'Content-Length: 20' '' '{"currency":"USD"}' >&"$socket"
+        read -r -t 60 <&"$socket" || true
+        exec {socket}>&-
+    fi
     kill "$pid" 2> /dev/null || true
     wait "$pid" || true
 )
@@ -191,9 +203,9 @@ maven_jars() (
         echo '<project><modelVersion>4.0.0</modelVersion><groupId>io.windlass</groupId>'
         echo '<artifactId>jars</artifactId><version>1</version><dependencies>'
         for jar in "${@:2}"; do
-            IFS=: read -r group artifact version <<< "$jar"
+            IFS=: read -r group artifact release <<< "$jar"
             echo "<dependency><groupId>$group</groupId><artifactId>$artifact</artifactId>"
-            echo "<version>$version</version></dependency>"
+            echo "<version>$release</version></dependency>"
         done
         echo '</dependencies></project>'
     } > pom.xml

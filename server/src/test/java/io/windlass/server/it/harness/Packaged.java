@@ -17,7 +17,9 @@ public record Packaged(Path node, Path maven) {
     /** Packages the program of this build. */
     public static Packaged in(Path directory) throws Exception {
         String script = Project.root().resolve("scripts/package").toString();
-        ProcessBuilder builder = new ProcessBuilder(script, directory.toString());
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                        script, "--only", "tar,client", "--no-sbom", directory.toString());
         builder.environment().put("BUILT_TARGET", Program.target());
         List<String> printed = run(builder).lines().toList();
         return new Packaged(Path.of(printed.get(0)), Path.of(printed.get(1)));
