@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             TransfersCommand.class,
+            CrossingCommand.class,
             CurveCommand.class,
             ReplayCommand.class,
             HistoryCommand.class,

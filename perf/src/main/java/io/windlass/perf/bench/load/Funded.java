@@ -30,4 +30,9 @@ public record Funded(BenchAccounts accounts, Pairs pairs, JsonTransfers transfer
         Funding.run(vertx, subject.address(), opened, transfers);
         return new Funded(opened, pairs, transfers);
     }
+
+    /** Uniform pairs of its accounts, of which {@code share} lie in two partitions. */
+    public Pairs crossing(double share) {
+        return new Pairs(accounts, Skew.UNIFORM, share);
+    }
 }
