@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +26,8 @@ class AcrossPartitionsIT {
     private static final String SETTLED = "SETTLED";
     private static final int CYCLES = 3;
     private static final int EACH = 60;
+    private static final int RUN = 3_500;
+    private static final String IN_DEBT = "{\"currency\":\"USD\",\"overdraft_limit\":\"99999.00\"}";
 
     @TempDir private Path data;
 
@@ -74,9 +78,12 @@ class AcrossPartitionsIT {
     @Test
     void nothingIsLostOrMadeWhenTheNodeIsKilled() throws IOException {
         List<String> bodies = new ArrayList<>();
+        List<String> batches = new ArrayList<>();
         List<String> apart;
         try (RunningServer server = start()) {
             apart = open(server.client());
+            NAMES.forEach(
+                    name -> server.client().put("/v1/accounts/run-" + name, IN_DEBT).expect(201));
         }
         for (int cycle = 0; cycle < CYCLES; cycle++) {
             try (RunningServer server = start()) {
@@ -91,6 +98,8 @@ class AcrossPartitionsIT {
                     answers.add(http.startPost("/v1/transfers", body));
                 }
                 answers.get(EACH / 2).join();
+                batches.add(batch(cycle));
+                startRuns(http, batches.get(cycle));
                 // when the process is killed
                 server.kill();
             }
@@ -103,8 +112,46 @@ class AcrossPartitionsIT {
                 assertTrue(first.status() == 200 || first.status() == 422, first.body());
                 assertEquals(first.body(), http.post("/v1/transfers", body).body());
             }
-            rest(http);
+            checkRuns(http, batches);
         }
+    }
+
+    /** Returns when many transfers of the batch are open, or all have ended. */
+    private static void startRuns(Client http, String batch) {
+        CompletableFuture<Got> answer = http.startPost("/v1/transfers/batch", batch);
+        Await.untilAsserted(
+                () ->
+                        assertTrue(
+                                answer.isDone()
+                                        || http.get("/v1/audit/in-transit")
+                                                        .json()
+                                                        .path("total")
+                                                        .asInt()
+                                                > EACH));
+    }
+
+    /** Sends the batches again; then each of their transfers has paid once. */
+    private static void checkRuns(Client http, List<String> batches) {
+        batches.forEach(batch -> http.post("/v1/transfers/batch", batch).expect(200));
+        rest(http);
+        http.get("/v1/accounts/run-a").has("/posted", -CYCLES * RUN + ".00").has("/held", "0.00");
+        for (String name : NAMES.subList(1, NAMES.size())) {
+            http.get("/v1/accounts/run-" + name)
+                    .has("/posted", CYCLES * RUN / (NAMES.size() - 1) + ".00");
+        }
+    }
+
+    /** Transfers from one account to all the others. */
+    private static String batch(int cycle) {
+        return IntStream.range(0, RUN)
+                .mapToObj(
+                        i ->
+                                Bodies.transfer(
+                                        "run-a",
+                                        "run-" + NAMES.get(1 + i % (NAMES.size() - 1)),
+                                        "1.00",
+                                        "b-" + cycle + "-" + i))
+                .collect(Collectors.joining(",", "{\"transfers\":[", "]}"));
     }
 
     private RunningServer start() throws IOException {

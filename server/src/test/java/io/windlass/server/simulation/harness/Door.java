@@ -89,7 +89,8 @@ final class Door<S> {
                             : onReply;
             deliver(
                     intent.route(),
-                    partition -> partition.submit(feature, intent.command(), then),
+                    partition ->
+                            partition.submit(feature, Upgrading.sometimes(intent.command()), then),
                     onReply);
         } else if (endpoint.verb() instanceof Verb.Prepare<S> prepare) {
             Plan<S> plan = good(prepare.reader().read(request), call);
@@ -126,7 +127,8 @@ final class Door<S> {
                                     onReply);
             deliver(
                     intent.route(),
-                    partition -> partition.submit(feature, intent.command(), then),
+                    partition ->
+                            partition.submit(feature, Upgrading.sometimes(intent.command()), then),
                     onReply);
         } else if (step instanceof Plan.Submit<S> submit) {
             deciders.get(submit.partition())

@@ -198,7 +198,7 @@ public interface Fact {
         if (type == EDITION_ADOPTED) {
             return new Adopted(source.u64(), source.u16());
         }
-        if (type >= RESERVED && type <= ENDED) {
+        if ((type >= RESERVED && type <= ENDED) || StepFacts.has(type)) {
             return crossing(type, source);
         }
         if (type >= HoldFact.FIRST && type <= HoldFact.LAST) {
@@ -240,6 +240,9 @@ public interface Fact {
     }
 
     private static Fact crossing(int type, Source source) {
+        if (StepFacts.has(type)) {
+            return StepFacts.read(type, source);
+        }
         if (type == RESERVED || type == RESERVE_REFUSED) {
             Wanted wanted = wanted(source);
             source.u32();

@@ -193,7 +193,10 @@ public final class Ledger {
     /** Records a received message, and checks the order for its sender. */
     private void take(int sender, long number) {
         long last = taken.getOrDefault(sender, 0L);
-        Violation.unless(number == last + 1, "channels: " + number + " is taken after " + last);
+        boolean isStep = sender < 0;
+        Violation.unless(
+                isStep ? number > last : number == last + 1,
+                "channels: " + number + " is taken after " + last);
         taken.put(sender, number);
     }
 

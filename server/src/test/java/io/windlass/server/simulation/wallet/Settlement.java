@@ -21,6 +21,7 @@ public final class Settlement {
             Set.of(
                     "open-transfers",
                     "open-groups",
+                    "decided-transfers",
                     "tried-holds",
                     "branches",
                     "open-hold-groups",

@@ -17,6 +17,8 @@ class WalletMutantsTest {
     private static final int SEEDS_MAX = 300;
     private static final String CHANNEL =
             "verticles/kernel/src/main/java/io/windlass/kernel/channel/";
+    private static final String PACKED =
+            "verticles/kernel/src/main/java/io/windlass/kernel/packed/";
     private static final String WALLET =
             "verticles/features/src/main/java/io/windlass/features/wallet/";
 
@@ -58,6 +60,41 @@ class WalletMutantsTest {
                                     "share.gives() ? 0 : -amount);",
                                     "0);"),
                             "I5"),
+                    new Planted(
+                            "a step of a run is taken again",
+                            new SourceMutant(
+                                    PACKED + "RunCommand.java",
+                                    "run().previous(step) == received(state)",
+                                    "run().previous(step) <= received(state)"),
+                            ""),
+                    new Planted(
+                            "a run counts as taken though its receiver has refused it",
+                            new SourceMutant(
+                                    CHANNEL + "RunCourier.java",
+                                    "queue.confirm(received);",
+                                    "queue.confirm(run.last());"),
+                            ""),
+                    new Planted(
+                            "a new leader does not read the missing steps from its log",
+                            new SourceMutant(
+                                    CHANNEL + "RunCourier.java",
+                                    "queue.found(run);",
+                                    "rest(Courier.PATIENCE_NANOS); attempt++;"),
+                            "liveness"),
+                    new Planted(
+                            "the payer of a run loses what the receiver has refused",
+                            new SourceMutant(
+                                    WALLET + "runs/RunTransfers.java",
+                                    "code == 0 ? -amount : 0",
+                                    "-amount"),
+                            "I5"),
+                    new Planted(
+                            "a run confirms a try that was refused",
+                            new SourceMutant(
+                                    WALLET + "runs/TakeRun.java",
+                                    "demand == Demand.TRY && code == 0",
+                                    "demand == Demand.TRY"),
+                            "I18"),
                     new Planted(
                             "a hold pays when its time is over",
                             new SourceMutant(

@@ -39,6 +39,11 @@ import io.windlass.features.wallet.orders.OrderAccount;
 import io.windlass.features.wallet.orders.OrderTransfer;
 import io.windlass.features.wallet.packed.NameAccounts;
 import io.windlass.features.wallet.packed.WalletPacked;
+import io.windlass.features.wallet.runs.DestinationStepped;
+import io.windlass.features.wallet.runs.RunTransfers;
+import io.windlass.features.wallet.runs.SourceStepped;
+import io.windlass.features.wallet.runs.TakeRun;
+import io.windlass.features.wallet.runs.WalletRuns;
 import io.windlass.features.wallet.saga.CreditTransfer;
 import io.windlass.features.wallet.saga.EndTransfer;
 import io.windlass.features.wallet.saga.TransferAcross;
@@ -46,7 +51,6 @@ import io.windlass.features.wallet.tcc.EndBranch;
 import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.features.wallet.tcc.HearBranch;
 import io.windlass.features.wallet.tcc.TryBranch;
-import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -65,7 +69,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Accounts, transfers and currencies. */
-public final class WalletFeature implements ChannelFeature<Wallets>, WalletBatches {
+public final class WalletFeature implements WalletRuns, WalletBatches {
     /** The names of the events that the wallet announces, such as {@code transfer.succeeded}. */
     public static final List<String> BUSINESS_EVENTS = EventNames.ALL;
 
@@ -100,12 +104,18 @@ public final class WalletFeature implements ChannelFeature<Wallets>, WalletBatch
                                     ExpireHold.class,
                                     ClaimIds.class,
                                     NameAccounts.class,
+                                    TakeRun.class,
                                     AwaitFormat.class)
                                     .stream(),
                             Stream.of(Crossings.CHANNELS.<Wallets>command()))
                     .toList();
     private static final List<MessageType<Event<Wallets>>> EVENTS =
-            Stream.concat(EventTypes.ALL.stream(), Stream.of(Crossings.CHANNELS.<Wallets>event()))
+            Stream.of(
+                            EventTypes.ALL,
+                            MessageTypes.<Event<Wallets>>of(
+                                    SourceStepped.class, DestinationStepped.class),
+                            List.of(Crossings.CHANNELS.<Wallets>event()))
+                    .flatMap(List::stream)
                     .toList();
 
     @Override
@@ -153,10 +163,13 @@ public final class WalletFeature implements ChannelFeature<Wallets>, WalletBatch
         return EVENTS;
     }
 
-    /** Prefetches for transfers only, since they make up most of a log. */
+    /** Prefetches for transfers and their steps only, since they make up most of a log. */
     @Override
     public long touch(
             MessageType<Event<Wallets>> type, Source body, Wallets committed, boolean behind) {
+        if (RunTransfers.isStep(type.number())) {
+            return behind ? 0 : RunTransfers.touch(body, committed);
+        }
         return isTransfer(type) ? Transferred.touch(body, committed, behind) : 0;
     }
 

@@ -14,11 +14,15 @@ import io.windlass.features.wallet.holds.TriedHold;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Reversal;
 import io.windlass.features.wallet.ledger.Stripes;
+import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Transit;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.orders.OpenOrders;
 import io.windlass.features.wallet.orders.Ordered;
+import io.windlass.features.wallet.runs.Decision;
+import io.windlass.features.wallet.runs.RunTransfers;
+import io.windlass.features.wallet.runs.Voucher;
 import io.windlass.features.wallet.saga.OpenTransfer;
 import io.windlass.features.wallet.saga.Sagas;
 import io.windlass.features.wallet.tcc.Branch;
@@ -49,7 +53,8 @@ public final class WalletState extends Wallets {
                                     GroupPart.ROWS),
                             Crossings.CHANNELS.all(),
                             Stripes.TABLES,
-                            List.of(Hold.ROWS, HoldClaim.ROWS, Reversal.GIVEN, Reversal.TAKEN))
+                            List.of(Hold.ROWS, HoldClaim.ROWS, Reversal.GIVEN, Reversal.TAKEN),
+                            List.of(Crossings.RUNS, Decision.ROWS))
                     .<RowType<?>>flatMap(List::stream)
                     .toList();
 
@@ -64,7 +69,15 @@ public final class WalletState extends Wallets {
         this.sagas = new Sagas(source, orders::tell);
         this.holds = new Holds(this, source);
         this.groups = new TccGroups(source, holds::answered);
-        this.parts = new Object[] {sagas, groups, holds, orders, new StandingHistory()};
+        this.parts =
+                new Object[] {
+                    sagas,
+                    new RunTransfers(sagas, source),
+                    groups,
+                    holds,
+                    orders,
+                    new StandingHistory()
+                };
     }
 
     @Override
@@ -84,6 +97,13 @@ public final class WalletState extends Wallets {
             sequence = groups.begun(source, id);
         }
         return sequence == 0 ? holds.begun(source, id) : sequence;
+    }
+
+    @Override
+    public WalletEvent crossing(Transfer transfer, boolean isTried, int partition, Moment moment) {
+        view(transfer.from().name(), debited());
+        return RunTransfers.first(
+                this, Voucher.of(transfer), transfer.to().name(), isTried, partition, moment);
     }
 
     @Override

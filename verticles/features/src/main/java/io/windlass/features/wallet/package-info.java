@@ -7,6 +7,7 @@
  *   history    statements, past balances, events, audits
  *   orders     transfers that other systems order
  *   holds      holds, captures, and groups with hold legs
+ *   runs       single transfers between partitions, packed from end to end
  *   tcc        atomic groups: try, then confirm or cancel
  *   saga       a transfer between two partitions
  *   accounts   open, freeze, close, currencies, striping

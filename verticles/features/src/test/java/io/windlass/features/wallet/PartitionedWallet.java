@@ -62,6 +62,13 @@ public final class PartitionedWallet {
      */
     public void writeDetails(boolean isNew) {
         writesDetails = isNew;
+        crossInRuns(isNew);
+    }
+
+    /** Whether transfers cross as format 3 logs them, or as format 2 does. */
+    public PartitionedWallet crossInRuns(boolean isNew) {
+        group.partitions().forEach(run -> run.fallBack(!isNew));
+        return this;
     }
 
     /** The id of the customer in a partition, from 1. */
@@ -268,12 +275,16 @@ public final class PartitionedWallet {
 
     /** Carries the messages from one partition to another; false if there were none. */
     public boolean carry(int from, int to) {
-        return Mail.carry(
-                feature,
-                committed(from),
-                to,
-                note -> submit(from, note),
-                message -> submit(to, message));
+        List<Command<Wallets>> steps = at(from).stepsFor(at(to));
+        steps.forEach(step -> submit(to, step));
+        boolean hasMessages =
+                Mail.carry(
+                        feature,
+                        committed(from),
+                        to,
+                        note -> submit(from, note),
+                        message -> submit(to, message));
+        return hasMessages || !steps.isEmpty();
     }
 
     /**

@@ -139,7 +139,10 @@ public final class WalletFixture {
 
     /** The messages that the partition has sent to itself, and the note that they were taken. */
     public List<Command<Wallets>> mail() {
-        return Mail.of(wallet.feature(), committed());
+        return Stream.concat(
+                        Mail.of(wallet.feature(), committed()).stream(),
+                        live().stepsFor(live()).stream())
+                .toList();
     }
 
     private Wallets committed() {
@@ -181,8 +184,9 @@ public final class WalletFixture {
         return live().log().size();
     }
 
+    /** An event as readers of the log get it. */
     public Event<Wallets> event(long sequence) {
-        return live().event(live().log().get((int) sequence - 1));
+        return live().event(live().log().get((int) sequence - 1)).asShown();
     }
 
     /** The event logged last. */

@@ -32,6 +32,7 @@ import io.windlass.features.wallet.orders.OrderAccount;
 import io.windlass.features.wallet.orders.OrderTransfer;
 import io.windlass.features.wallet.orders.TransferOrdered;
 import io.windlass.features.wallet.packed.MalformedCodes;
+import io.windlass.features.wallet.runs.StepSamples;
 import io.windlass.features.wallet.saga.CreditDecided;
 import io.windlass.features.wallet.saga.CreditTransfer;
 import io.windlass.features.wallet.saga.EndTransfer;
@@ -170,6 +171,7 @@ class WalletLayoutTest {
         samples.putAll(orders());
         samples.putAll(HoldSamples.all());
         samples.putAll(withDetails());
+        samples.putAll(StepSamples.all());
         return samples;
     }
 
@@ -244,6 +246,8 @@ class WalletLayoutTest {
                         .findFirst()
                         .orElseThrow();
         assertEquals(event, type.read(new Source(bytes)));
+        assertEquals(event.asShown().type(), event.shownType());
+        assertEquals(event.shownType(), FEATURE.shownType(type, new Source(bytes)));
     }
 
     private static void golden(String file, String actual) throws IOException {

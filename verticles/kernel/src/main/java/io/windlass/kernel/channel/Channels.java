@@ -37,8 +37,9 @@ public final class Channels {
      */
     public boolean isFull(int to) {
         Key key = Key.of(to);
-        return peers.word(key, ChannelPeer.SENT, 0) - peers.word(key, ChannelPeer.CONFIRMED, 0)
-                >= OPEN_MAX;
+        return letters.count() >= OPEN_MAX
+                && peers.word(key, ChannelPeer.SENT, 0) - peers.word(key, ChannelPeer.CONFIRMED, 0)
+                        >= OPEN_MAX;
     }
 
     /**

@@ -26,13 +26,14 @@ import java.util.function.Supplier;
 public final class Courier<S extends ChannelState> {
     private static final int BATCH_MAX = 4_096;
     private static final int BATCH_BYTES = 1 << 20;
-    private static final long PATIENCE_NANOS = 15_000_000_000L;
-    private static final long PAUSE_NANOS = 50_000_000;
+    static final long PATIENCE_NANOS = 15_000_000_000L;
+    static final long PAUSE_NANOS = 50_000_000;
 
     private final ChannelFeature<S> feature;
     private final Supplier<List<Feature<?>>> features;
     private final Carrier carrier;
     private final Clock clock;
+    private final Optional<RunCourier<S>> runs;
     private final Map<Integer, Way> ways = new HashMap<>();
 
     /** The delivery state for one receiver. */
@@ -59,10 +60,15 @@ public final class Courier<S extends ChannelState> {
         this.features = features;
         this.carrier = carrier;
         this.clock = clock;
+        this.runs =
+                feature instanceof RunFeature<S> withRuns
+                        ? Optional.of(new RunCourier<>(withRuns, carrier, clock))
+                        : Optional.empty();
     }
 
     /** Sends pending messages. Called on the leader after each commit, and periodically. */
     public void look(Partition partition) {
+        runs.ifPresent(courier -> courier.look(partition));
         long now = clock.monotonicNanos();
         for (ChannelPeer peer : partition.committed(feature).channels().waiting()) {
             Way way = ways.computeIfAbsent(peer.address(), address -> new Way());

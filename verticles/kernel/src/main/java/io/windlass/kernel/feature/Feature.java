@@ -92,6 +92,11 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
         return false;
     }
 
+    /** The {@link Event#shownType} of an encoded event, whose body need not be read to its end. */
+    default int shownType(MessageType<Event<S>> type, Source body) {
+        return type.number();
+    }
+
     /**
      * The first {@link io.windlass.kernel.format format} in which its events may be exported (see
      * {@link Event#notices}); 0 if it exports none.

@@ -84,7 +84,8 @@ public sealed interface PackedCommands<S> permits Packed, PackedItems {
 
     /**
      * Records the event that {@link #usual} returned. The result is not sent before the event
-     * commits.
+     * commits. If that {@linkplain RunEvent#isBeginning begins} the command, its outcome follows by
+     * a second call or by {@link #answered}, unless it comes too late.
      */
     void logged(int index, Event<S> event, Moment moment);
 

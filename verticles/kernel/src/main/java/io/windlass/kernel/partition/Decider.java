@@ -2,12 +2,11 @@ package io.windlass.kernel.partition;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.packed.OutgoingRun;
+import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.rule.Command;
-import io.windlass.kernel.rule.DeferringEvent;
-import io.windlass.kernel.rule.EndingEvent;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.IdempotentCommand;
 import io.windlass.kernel.rule.LastingCommand;
@@ -66,6 +65,11 @@ final class Decider {
         outcomes.leave();
     }
 
+    /** See {@link Partition#departures}. */
+    List<OutgoingRun> departures() {
+        return outcomes.takeDepartures();
+    }
+
     /** Stops waiting for outcomes, because another node leads. */
     void leave() {
         outcomes.leave();
@@ -82,6 +86,7 @@ final class Decider {
 
     /** Decides queued commands until the frame is full. */
     void fill() {
+        outcomes.beginFrame();
         boolean hasFit = true;
         while (hasFit && !inbox.isEmpty() && hasRoom() && builder.room() > 0) {
             InboxItem first = inbox.first();
@@ -129,14 +134,14 @@ final class Decider {
         for (int i = 0; i < count; i++) {
             int index = run.take();
             if (!isUsual(run, state, index)) {
-                run.promiseBefore(builder);
+                run.promiseBefore(builder, outcomes);
                 if (!decide(run, index)) {
                     run.giveBack();
                     return false;
                 }
             }
         }
-        run.promise(builder);
+        run.promise(builder, outcomes);
         return true;
     }
 
@@ -159,6 +164,10 @@ final class Decider {
         event.evolve(state, moment);
         builder.countBusiness(event, state, moment);
         run.logged(index, event, moment);
+        if (event instanceof RunEvent<S> step) {
+            outcomes.stepped(builder, run.hosted(), step, moment);
+            run.awaitIf(step.isBeginning(), moment);
+        }
         return true;
     }
 
@@ -232,6 +241,9 @@ final class Decider {
             for (int i = 0; i < events.size(); i++) {
                 moment = new Moment(first.partition(), first.sequence() + i, first.timeNanos());
                 events.get(i).evolve(state, moment);
+                if (events.get(i) instanceof RunEvent<S> step) {
+                    outcomes.stepped(builder, waiting.hosted(), step, moment);
+                }
             }
         } catch (RuntimeException | Error e) {
             // This stops the partition. The sender must not retry, or it would stop the next leader
@@ -245,10 +257,10 @@ final class Decider {
                 builder.countBusiness(event, state, moment);
             }
             Answer answer = last.answer(state, moment);
-            builder.promise(new Settled<>(outcomes, waiting, last, answer, moment));
+            builder.promise(new Promise.Ready.Settled<>(outcomes, waiting, last, answer, moment));
         } catch (RuntimeException | Error e) {
             observer.requestFailed(e);
-            builder.promise(new Given(waiting.onReply(), Replies.failed()));
+            builder.promise(new Promise.Ready.Given(waiting.onReply(), Replies.failed()));
         }
     }
 
@@ -257,70 +269,13 @@ final class Decider {
      */
     private void answer(Answer answer, Moment moment, Consumer<Reply> onReply) {
         Position seen = new Position(moment.partition(), moment.sequence() - 1);
-        builder.promise(new Given(onReply, new Reply(answer, List.of(seen), false)));
+        builder.promise(new Promise.Ready.Given(onReply, new Reply(answer, List.of(seen), false)));
     }
 
     /** Refuses only the command that threw, which has written nothing. */
     private void refuse(Throwable cause, Consumer<Reply> onReply) {
         observer.requestFailed(cause);
-        builder.promise(new Given(onReply, Replies.internalError()));
-    }
-
-    /** An answer that needs nothing more than a commit. */
-    private interface Ready extends Promise {
-        Consumer<Reply> onReply();
-
-        @Override
-        default void leaveOpen() {
-            onReply().accept(Replies.outcomeUnknown());
-        }
-
-        @Override
-        default void refuse() {
-            onReply().accept(Replies.leaderChanged());
-        }
-    }
-
-    /** A precomputed answer. */
-    private record Given(Consumer<Reply> onReply, Reply reply) implements Ready {
-        @Override
-        public boolean needsLeader() {
-            return !(reply.answer() instanceof Unavailable);
-        }
-
-        @Override
-        public void keep() {
-            onReply.accept(reply);
-        }
-    }
-
-    /** An answer that {@link Event#settled} completes after the commit. */
-    private record Settled<S>(
-            Outcomes outcomes,
-            WaitingCommand<S> waiting,
-            Event<S> event,
-            Answer answer,
-            Moment moment)
-            implements Ready {
-        @Override
-        public Consumer<Reply> onReply() {
-            return waiting.onReply();
-        }
-
-        @Override
-        public void keep() {
-            S committed = waiting.hosted().committed();
-            Reply reply = Reply.at(event.settled(committed, answer), moment);
-            if (event instanceof EndingEvent<S> ending) {
-                outcomes.ended(ending, reply);
-            }
-            if (event instanceof DeferringEvent<S> deferring) {
-                outcomes.defer(waiting, reply, deferring.awaited(committed, moment));
-            } else {
-                outcomes.answer(waiting, reply);
-            }
-            outcomes.release();
-        }
+        builder.promise(new Promise.Ready.Given(onReply, Replies.internalError()));
     }
 
     /** The answer to a duplicate command, rebuilt from the original event in the log. */

@@ -32,6 +32,7 @@ final class EventCodec {
     private final Map<Integer, Known<?>> known = new HashMap<>();
     private final Map<Integer, Integer> newest = new HashMap<>();
     private final Map<Integer, Integer> formats = new HashMap<>();
+    private final Map<Integer, String> names = new HashMap<>();
     private int newestFormat;
     private Known<?> last;
     private int writtenType = -1;
@@ -43,7 +44,12 @@ final class EventCodec {
     /** An event type of a feature of this partition. */
     private record Known<S>(Hosted<S> hosted, MessageType<Event<S>> type) {
         Found<S> read(Source source) {
-            return new Found<>(hosted, type.name(), type.read(source));
+            Event<S> event = type.read(source);
+            return new Found<>(hosted, type.name(), event, event);
+        }
+
+        int shownType(Source body) {
+            return hosted.feature().shownType(type, body);
         }
 
         /** Applies the next event if its feature can do so without decoding it. */
@@ -66,8 +72,9 @@ final class EventCodec {
      * @param hosted the feature
      * @param name the name of its type
      * @param event the event
+     * @param stored the event as the log has it, see {@link Event#asShown}
      */
-    record Found<S>(Hosted<S> hosted, String name, Event<S> event) {
+    record Found<S>(Hosted<S> hosted, String name, Event<S> event, Event<S> stored) {
         /** The notices of the event for external systems. */
         List<Notice> notices(Moment moment) {
             return event.notices(hosted.committed(), moment);
@@ -118,6 +125,18 @@ final class EventCodec {
         return event;
     }
 
+    /** Like {@link #read}, for readers of history: see {@link Event#asShown}. */
+    Found<?> readShown(Source source) {
+        return shown(read(source));
+    }
+
+    private <S> Found<S> shown(Found<S> found) {
+        Event<S> shown = found.stored.asShown();
+        return shown.type() == found.stored.type()
+                ? found
+                : new Found<>(found.hosted, names.get(shown.type()), shown, found.stored);
+    }
+
     /** Applies the next event to the committed rows and advances past it. */
     void replay(Source source, Moment moment) {
         int start = source.position();
@@ -149,11 +168,10 @@ final class EventCodec {
         return known(type, version);
     }
 
-    /** Peeks at the type number of the next event. */
+    /** Peeks at the {@link Event#shownType} of the next event. */
     int nextType(Source source) {
         int start = source.position();
-        source.u32();
-        int type = source.u16();
+        int type = head(source).shownType(source);
         source.position(start);
         return type;
     }
@@ -180,6 +198,7 @@ final class EventCodec {
             int key = type.number() | type.version() << VERSION_SHIFT;
             Known<?> other = known.put(key, new Known<>(hosted, type));
             Invariant.hold(other == null, "two events have the number " + type.number());
+            names.put(type.number(), type.name());
             newest.merge(type.number(), type.version(), Math::max);
             formats.merge(type.number(), type.format(), Math::max);
             newestFormat = Math.max(newestFormat, type.format());

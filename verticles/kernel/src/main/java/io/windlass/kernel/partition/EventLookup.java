@@ -10,7 +10,6 @@ import io.windlass.kernel.ports.FrameLocation;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
-import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -311,9 +310,7 @@ final class EventLookup {
         }
 
         private Optional<Logged<S>> typed(EventReader.Dated found) {
-            Optional<Event<S>> event = FeatureStates.typed(hosted, found.event());
-            return event.map(
-                    typed -> new Logged<>(found.event().name(), typed, found.moment(partition)));
+            return FeatureStates.logged(hosted, found.event(), found.moment(partition));
         }
 
         @Override

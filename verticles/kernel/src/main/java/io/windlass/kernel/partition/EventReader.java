@@ -104,7 +104,7 @@ final class EventReader {
         }
         Source source = new Source(newest.bytes);
         codec.skip(source, sequence - newest.first);
-        return new Dated(codec.read(source), sequence, frame.header.timeNanos());
+        return new Dated(codec.readShown(source), sequence, frame.header.timeNanos());
     }
 
     /** The time of the event with a committed sequence. */
@@ -140,7 +140,7 @@ final class EventReader {
             if (isSkipped.test(codec.nextType(source))) {
                 codec.skip(source, 1);
             } else {
-                events.add(new Dated(codec.read(source), next, header.timeNanos()));
+                events.add(new Dated(codec.readShown(source), next, header.timeNanos()));
             }
         }
         return new Row(events, next);

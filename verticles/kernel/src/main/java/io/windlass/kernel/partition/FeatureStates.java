@@ -7,8 +7,10 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.FinalFile;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.ports.Consensus;
+import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Tables;
 import java.util.ArrayList;
@@ -75,6 +77,17 @@ final class FeatureStates {
         return found.hosted().equals(hosted)
                 ? Optional.of((Event<S>) found.event())
                 : Optional.empty();
+    }
+
+    /** Like {@link #typed}, with the event's name and moment. */
+    @SuppressWarnings("unchecked")
+    static <S> Optional<LoggedEvents.Logged<S>> logged(
+            Hosted<S> hosted, EventCodec.Found<?> found, Moment moment) {
+        return typed(hosted, found)
+                .map(
+                        event ->
+                                new LoggedEvents.Logged<>(
+                                        found.name(), event, (Event<S>) found.stored(), moment));
     }
 
     /**

@@ -99,7 +99,7 @@ final class FrameBuilder {
 
     private void keep(Event<?> event) {
         length = sink.length();
-        types.add(event.type());
+        types.add(event.shownType());
         count++;
     }
 

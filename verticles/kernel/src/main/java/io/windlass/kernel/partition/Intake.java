@@ -4,12 +4,15 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.packed.IncomingRun;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.packed.ReadCommand;
+import io.windlass.kernel.packed.RunCommand;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.rule.Command;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Admits commands to the inbox, or answers them at once. */
 record Intake(Inbox inbox, SpaceGuard room, FeatureStates hosts, Callbacks callbacks, Clock clock) {
@@ -24,11 +27,23 @@ record Intake(Inbox inbox, SpaceGuard room, FeatureStates hosts, Callbacks callb
                         : Optional.empty();
         if (lasting.isPresent()) {
             one.onReply().accept(Reply.of(lasting.get()));
+            return;
+        }
+        Optional<String> full =
+                room.refusal(one, phase == Phase.LEADING || phase == Phase.FOLLOWING);
+        if (!(command instanceof RunCommand<S> steps)) {
+            admit(one, full, phase);
+            return;
+        }
+        IncomingRun<S> run = new IncomingRun<>(steps);
+        Runnable reply = () -> one.onReply().accept(Reply.of(run.answer(hosted.committed())));
+        if (run.count() > 0) {
+            int[] all = IntStream.range(0, run.count()).toArray();
+            admit(new PackedRun<>(hosted, run, all, callbacks, reply, one.since()), full, phase);
+        } else if (phase == Phase.LEADING) {
+            reply.run();
         } else {
-            admit(
-                    one,
-                    room.refusal(one, phase == Phase.LEADING || phase == Phase.FOLLOWING),
-                    phase);
+            one.refuse(new Unavailable(Reason.NO_LEADER, "this node does not lead the partition"));
         }
     }
 

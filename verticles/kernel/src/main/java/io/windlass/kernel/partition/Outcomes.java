@@ -1,8 +1,12 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.packed.OutgoingRun;
+import io.windlass.kernel.packed.Run;
+import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.rule.EndingEvent;
 import io.windlass.kernel.rule.LastingCommand;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,6 +14,8 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -22,6 +28,18 @@ import java.util.function.Predicate;
 final class Outcomes {
     private final Map<Key, List<Open>> open = new HashMap<>();
     private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
+
+    /** The packed commands that wait, by the sequence of their first event. */
+    private final TreeMap<Long, PackedRun<?>.Stretch> stretches = new TreeMap<>();
+
+    /** The stretch that got the last outcome, and is likely to get the next; may be null. */
+    private PackedRun<?>.Stretch recent;
+
+    /** The committed runs that will bring outcomes, until the courier takes them. */
+    private final List<OutgoingRun> departures = new ArrayList<>();
+
+    /** The steps of the frame that is being built; null while it has none. */
+    private FrameSteps frame;
 
     /** A final reply that waits for a condition. */
     private record Deferred(WaitingCommand<?> waiting, Reply reply, BooleanSupplier isReady) {}
@@ -78,9 +96,43 @@ final class Outcomes {
         }
     }
 
+    /** Lets packed commands wait for their outcomes. */
+    void await(PackedRun<?>.Stretch stretch) {
+        stretches.put(stretch.first(), stretch);
+    }
+
+    /** Answers the clients that wait for the command that the committed {@code event} ends. */
+    <S> void ended(S committed, RunEvent<S> event, Moment moment) {
+        long begun = event.begun();
+        if (recent == null || !recent.awaits(begun)) {
+            Map.Entry<Long, PackedRun<?>.Stretch> before = stretches.floorEntry(begun);
+            recent = before != null && before.getValue().awaits(begun) ? before.getValue() : null;
+        }
+        if (recent != null) {
+            recent.end(event, moment);
+            if (recent.isOver()) {
+                stretches.remove(recent.first());
+                recent = null;
+            }
+        }
+        List<Open> waiting = open.isEmpty() ? null : open.remove(event.outcomeKey(committed));
+        if (waiting != null) {
+            Reply reply = Reply.at(event.answer(committed, moment), moment);
+            waiting.forEach(one -> one.end(reply));
+        }
+    }
+
+    private void giveUp(Predicate<PackedRun<?>.Stretch> isLate, Optional<Reply> reply) {
+        List<PackedRun<?>.Stretch> late = stretches.values().stream().filter(isLate).toList();
+        late.forEach(stretch -> stretches.remove(stretch.first()));
+        recent = null;
+        late.forEach(stretch -> stretch.giveUp(reply));
+    }
+
     /** Sends the pending reply to clients that arrived before the monotonic time {@code before}. */
     void expire(long before) {
         releaseWhile(one -> one.waiting.since() - before < 0);
+        giveUp(stretch -> stretch.since() - before < 0, Optional.empty());
         Iterator<List<Open>> lists = open.values().iterator();
         List<Open> late = new ArrayList<>();
         while (lists.hasNext()) {
@@ -97,8 +149,74 @@ final class Outcomes {
     /** Answers all clients with "outcome unknown", so that they retry at the new leader. */
     void leave() {
         releaseWhile(one -> true);
+        giveUp(stretch -> true, Optional.of(Replies.outcomeUnknown()));
         List<Open> all = open.values().stream().flatMap(List::stream).toList();
         open.clear();
         all.forEach(one -> one.onReply().accept(Replies.outcomeUnknown()));
+    }
+
+    /** Forgets the steps of the last frame, since another one begins. */
+    void beginFrame() {
+        frame = null;
+    }
+
+    /** Notes an event of the frame that {@code builder} builds. */
+    <S> void stepped(FrameBuilder builder, Hosted<S> hosted, RunEvent<S> event, Moment moment) {
+        if (frame == null) {
+            frame = new FrameSteps();
+            builder.promise(frame);
+        }
+        frame.add(hosted, event, moment);
+    }
+
+    /** Removes and returns the runs that have committed, oldest first. */
+    List<OutgoingRun> takeDepartures() {
+        List<OutgoingRun> taken = List.copyOf(departures);
+        departures.clear();
+        return taken;
+    }
+
+    /**
+     * The {@link RunEvent}s of one frame. When it commits, their steps depart, and the commands
+     * that they end get their answers. Steps of a frame whose fate stays unknown are read from the
+     * log.
+     */
+    private final class FrameSteps implements Promise {
+        private final Map<Integer, Run.Writer> writers = new TreeMap<>();
+        private final List<End<?>> ends = new ArrayList<>();
+
+        private record End<S>(Hosted<S> hosted, RunEvent<S> event, Moment moment) {
+            void tell(Outcomes outcomes) {
+                outcomes.ended(hosted.committed(), event, moment);
+            }
+        }
+
+        <S> void add(Hosted<S> hosted, RunEvent<S> event, Moment moment) {
+            if (event.begun() != 0) {
+                ends.add(new End<>(hosted, event, moment));
+            }
+            if (event.receiver() != 0) {
+                Run.Writer writer = writers.get(event.receiver());
+                if (writer == null) {
+                    writer = new Run.Writer(moment.partition(), event.previous());
+                    writers.put(event.receiver(), writer);
+                }
+                writer.add(moment.sequence(), moment.timeNanos(), event);
+            }
+        }
+
+        @Override
+        public void keep() {
+            writers.forEach(
+                    (receiver, writer) ->
+                            departures.add(new OutgoingRun(receiver, writer.finish())));
+            ends.forEach(end -> end.tell(Outcomes.this));
+        }
+
+        @Override
+        public void leaveOpen() {}
+
+        @Override
+        public void refuse() {}
     }
 }

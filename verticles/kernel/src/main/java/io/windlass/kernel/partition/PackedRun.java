@@ -1,9 +1,12 @@
 package io.windlass.kernel.partition;
 
+import io.windlass.base.check.Invariant;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.packed.PackedCommands;
+import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
 
 /**
  * The progress of packed commands in one partition, in order: some have results, some wait for
@@ -24,6 +27,12 @@ final class PackedRun<S> implements InboxItem {
     private int next;
     private int promised;
     private int open;
+
+    /** A bit for each command behind {@link #promised} that has only begun. */
+    private int begun;
+
+    /** The sequence of the event of the command at {@link #promised}, if one has begun. */
+    private long firstSequence;
 
     /** Never read; keeps the JIT compiler from eliminating the prefetching loads. */
     @SuppressWarnings("UnusedVariable")
@@ -125,19 +134,20 @@ final class PackedRun<S> implements InboxItem {
     /**
      * Like {@link #promise}, but excludes the command taken last, which is answered individually.
      */
-    void promiseBefore(FrameBuilder builder) {
-        promise(builder, next - 1);
+    void promiseBefore(FrameBuilder builder, Outcomes outcomes) {
+        promise(builder, outcomes, next - 1);
         promised = next;
     }
 
     /** Attaches the results of all commands taken so far to the frame being built. */
-    void promise(FrameBuilder builder) {
-        promise(builder, next);
+    void promise(FrameBuilder builder, Outcomes outcomes) {
+        promise(builder, outcomes, next);
     }
 
-    private void promise(FrameBuilder builder, int end) {
+    private void promise(FrameBuilder builder, Outcomes outcomes, int end) {
         if (end > promised) {
-            builder.promise(new Stretch(promised, end));
+            builder.promise(new Stretch(outcomes, end));
+            begun = 0;
             promised = end;
         }
     }
@@ -148,6 +158,16 @@ final class PackedRun<S> implements InboxItem {
             packed.logged(index, event, moment);
         } catch (RuntimeException | Error e) {
             fail(index, e);
+        }
+    }
+
+    /** Lets the command taken last wait for its outcome, if its event has only begun it. */
+    void awaitIf(boolean isBeginning, Moment moment) {
+        if (isBeginning) {
+            int place = next - 1 - promised;
+            Invariant.hold(place < Integer.SIZE, "a stretch has too many commands");
+            begun |= 1 << place;
+            firstSequence = moment.sequence() - place;
         }
     }
 
@@ -197,19 +217,74 @@ final class PackedRun<S> implements InboxItem {
         }
     }
 
-    /** Consecutive commands whose results are recorded and only await the commit. */
-    private final class Stretch implements Promise {
-        private final int from;
+    /**
+     * Consecutive commands with one event each, whose results are recorded and await the commit.
+     * Those that have only begun then await their outcomes.
+     */
+    final class Stretch implements Promise {
+        private final Outcomes outcomes;
+        private final int from = promised;
         private final int to;
+        private final long first = firstSequence;
+        private int waiting = begun;
 
-        Stretch(int from, int to) {
-            this.from = from;
+        private Stretch(Outcomes outcomes, int to) {
+            this.outcomes = outcomes;
             this.to = to;
+        }
+
+        /** The sequence of its first event. */
+        long first() {
+            return first;
+        }
+
+        long since() {
+            return since;
+        }
+
+        boolean isOver() {
+            return waiting == 0;
+        }
+
+        /** Whether the command that began at {@code sequence} waits here. */
+        boolean awaits(long sequence) {
+            long place = sequence - first;
+            return place >= 0 && place < Integer.SIZE && (waiting & 1 << place) != 0;
+        }
+
+        /** Records the outcome of a command that it {@link #awaits}. */
+        @SuppressWarnings("unchecked") // The feature that began a command ends it.
+        void end(RunEvent<?> ending, Moment moment) {
+            RunEvent<S> event = (RunEvent<S>) ending;
+            int place = (int) (event.begun() - first);
+            int index = places[from + place];
+            if (event.hasSucceeded()) {
+                logged(index, event, moment);
+            } else {
+                note(index, Reply.at(event.answer(hosted.committed(), moment), moment));
+            }
+            waiting &= ~(1 << place);
+            ended(1);
+        }
+
+        /**
+         * Ends the wait; without a {@code reply}, the results say that the commands are pending.
+         */
+        void giveUp(Optional<Reply> reply) {
+            for (int rest = waiting; rest != 0 && reply.isPresent(); rest &= rest - 1) {
+                note(places[from + Integer.numberOfTrailingZeros(rest)], reply.get());
+            }
+            int count = Integer.bitCount(waiting);
+            waiting = 0;
+            ended(count);
         }
 
         @Override
         public void keep() {
-            ended(to - from);
+            if (waiting != 0) {
+                outcomes.await(this);
+            }
+            ended(to - from - Integer.bitCount(waiting));
         }
 
         @Override

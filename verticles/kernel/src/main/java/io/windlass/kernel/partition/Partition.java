@@ -4,6 +4,7 @@ import io.windlass.base.check.Invariant;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.LogReader;
+import io.windlass.kernel.packed.OutgoingRun;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.FrameLocation;
@@ -170,6 +171,16 @@ public final class Partition implements Consensus.Listener {
     /** The committed events, one after the other. */
     public EventFeed events() {
         return new EventFeed(number, lookup, callbacks);
+    }
+
+    /** Removes and returns the runs of the frames that it has decided and committed. */
+    public List<OutgoingRun> departures() {
+        return decider.departures();
+    }
+
+    /** Whether this replica decides. */
+    public boolean isLeading() {
+        return phase == Phase.LEADING;
     }
 
     /** The position of the newest committed event. */

@@ -1,5 +1,13 @@
 package io.windlass.kernel.partition;
 
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.rule.DeferringEvent;
+import io.windlass.kernel.rule.EndingEvent;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import java.util.function.Consumer;
+
 /** An answer that waits for a frame to commit. */
 interface Promise {
     /** The frame has committed: gives the answer. */
@@ -31,4 +39,61 @@ interface Promise {
 
     /** The frame will never commit: answers that nothing was executed. */
     void refuse();
+
+    /** An answer that needs nothing more than a commit. */
+    interface Ready extends Promise {
+        Consumer<Reply> onReply();
+
+        @Override
+        default void leaveOpen() {
+            onReply().accept(Replies.outcomeUnknown());
+        }
+
+        @Override
+        default void refuse() {
+            onReply().accept(Replies.leaderChanged());
+        }
+
+        /** A precomputed answer. */
+        record Given(Consumer<Reply> onReply, Reply reply) implements Ready {
+            @Override
+            public boolean needsLeader() {
+                return !(reply.answer() instanceof Unavailable);
+            }
+
+            @Override
+            public void keep() {
+                onReply.accept(reply);
+            }
+        }
+
+        /** An answer that {@link Event#settled} completes after the commit. */
+        record Settled<S>(
+                Outcomes outcomes,
+                WaitingCommand<S> waiting,
+                Event<S> event,
+                Answer answer,
+                Moment moment)
+                implements Ready {
+            @Override
+            public Consumer<Reply> onReply() {
+                return waiting.onReply();
+            }
+
+            @Override
+            public void keep() {
+                S committed = waiting.hosted().committed();
+                Reply reply = Reply.at(event.settled(committed, answer), moment);
+                if (event instanceof EndingEvent<S> ending) {
+                    outcomes.ended(ending, reply);
+                }
+                if (event instanceof DeferringEvent<S> deferring) {
+                    outcomes.defer(waiting, reply, deferring.awaited(committed, moment));
+                } else {
+                    outcomes.answer(waiting, reply);
+                }
+                outcomes.release();
+            }
+        }
+    }
 }

@@ -52,8 +52,9 @@ public interface LoggedEvents<S> {
      * An event that was read.
      *
      * @param name the name of its type
-     * @param event the event
+     * @param event the event as it is {@linkplain Event#asShown shown}
+     * @param stored the event as the log has it
      * @param moment its position and time
      */
-    record Logged<S>(String name, Event<S> event, Moment moment) {}
+    record Logged<S>(String name, Event<S> event, Event<S> stored, Moment moment) {}
 }

@@ -46,6 +46,19 @@ public interface Event<S> {
         businessEvents(state, moment).forEach(event -> counter.accept(event.name()));
     }
 
+    /**
+     * The event that readers of the log get in place of this one. A faster layout of a published
+     * event returns that event, so that clients keep its name and its content.
+     */
+    default Event<S> asShown() {
+        return this;
+    }
+
+    /** The message number of {@link #asShown}. */
+    default int shownType() {
+        return type();
+    }
+
     /** The command that caused this event, as it was decided on the state before it. */
     Command<S> cause(S state);
 }

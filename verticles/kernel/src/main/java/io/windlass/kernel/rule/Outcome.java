@@ -3,6 +3,7 @@ package io.windlass.kernel.rule;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of a command.
@@ -22,6 +23,16 @@ public sealed interface Outcome<S> {
         /** Events that wait for their format: until then the command is refused. */
         public Logged(List<Event<S>> events) {
             this(events, List.of());
+        }
+
+        /** The same outcome, with {@code first} logged before it. */
+        public Logged<S> behind(Event<S> first) {
+            return new Logged<>(
+                    join(first, events), fallback.isEmpty() ? fallback : join(first, fallback));
+        }
+
+        private static <S> List<Event<S>> join(Event<S> first, List<Event<S>> rest) {
+            return Stream.concat(Stream.of(first), rest.stream()).toList();
         }
     }
 

@@ -2,8 +2,11 @@ package io.windlass.kernel.channel;
 
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.packed.Run;
+import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -82,6 +85,26 @@ public final class Mail {
             }
         }
         return false;
+    }
+
+    /** The committed steps that the partition {@code to} has not taken, each as a command. */
+    @SuppressWarnings("unchecked")
+    public static <S> List<Command<S>> steps(
+            Feature<S> feature, S committed, LoggedEvents<S> log, S receiver, int to) {
+        List<Command<S>> steps = new ArrayList<>();
+        if (feature instanceof RunFeature<?> any) {
+            RunFeature<ChannelState> runs = (RunFeature<ChannelState>) any;
+            long taken = runs.runPeers((ChannelState) receiver).received(log.newest().partition());
+            for (long last = runs.runPeers((ChannelState) committed).sent(to); last > taken; ) {
+                Run run = new StepsInLog<S>(last, taken, read -> {}).read(log);
+                for (int step = run.count() - 1; step >= 0; step--) {
+                    steps.add((Command<S>) runs.taking(run.only(step)));
+                }
+                last = run.previous(0);
+            }
+        }
+        Collections.reverse(steps);
+        return steps;
     }
 
     private static List<ChannelPeer> waiting(Channels channels, int system) {

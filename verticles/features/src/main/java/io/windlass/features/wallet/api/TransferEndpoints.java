@@ -20,6 +20,7 @@ import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.packed.TransferPacking;
+import io.windlass.features.wallet.runs.RunTransfers;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.features.wallet.tcc.OpenGroup;
@@ -287,6 +288,7 @@ final class TransferEndpoints {
         return TccGroups.of(state)
                 .group(id)
                 .map(TccPhases::open)
+                .or(() -> RunTransfers.phases(state, event, moment))
                 .or(() -> Holds.of(state).holdGroup(id).map(open -> open.phases()))
                 .orElseGet(() -> event.phases(moment));
     }

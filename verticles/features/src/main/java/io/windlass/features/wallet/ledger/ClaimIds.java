@@ -70,8 +70,7 @@ public record ClaimIds(List<IdClaim> claims) implements WalletCommand {
         }
         Outcome<Wallets> outcome = request.get();
         return outcome instanceof Outcome.Logged<Wallets> logged
-                ? new Outcome.Logged<>(
-                        Stream.concat(missing(state).stream(), logged.events().stream()).toList())
+                ? missing(state).map(logged::behind).orElse(logged)
                 : outcome;
     }
 

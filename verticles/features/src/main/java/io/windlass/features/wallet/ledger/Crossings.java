@@ -1,9 +1,14 @@
 package io.windlass.features.wallet.ledger;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.channel.ChannelTables;
 import io.windlass.kernel.channel.Channels;
+import io.windlass.kernel.channel.RunPeers;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
 import java.util.Optional;
@@ -19,12 +24,24 @@ public final class Crossings {
 
     public static final ChannelTables CHANNELS = new ChannelTables("wallet", SYSTEM, FORMAT);
 
+    /** The format from which on single transfers cross in runs. */
+    public static final int RUNS_FORMAT = 3;
+
+    public static final RowType<?> RUNS = RunPeers.table("wallet");
+
+    private final RunPeers runs;
     private final Rows<Transit> transits;
     private final Channels channels;
 
     Crossings(TableSource source) {
         this.transits = source.rows(Transit.ROWS);
         this.channels = CHANNELS.in(source);
+        this.runs = new RunPeers(source, RUNS);
+    }
+
+    /** The progress of the runs between this partition and others. */
+    public RunPeers runs() {
+        return runs;
     }
 
     Channels channels() {
@@ -57,12 +74,43 @@ public final class Crossings {
      */
     public static Optional<Unavailable> refusal(Channels channels, int partition) {
         return channels.isFull(ChannelAddress.of(partition, SYSTEM))
-                ? Optional.of(
-                        new Unavailable(
-                                Unavailable.Reason.OVERLOADED,
-                                "partition "
-                                        + partition
-                                        + " is behind: send the same request again later"))
+                ? behind(partition)
                 : Optional.empty();
+    }
+
+    /** Like {@link #refusal(Channels, int)}, for a single transfer, which may cross in a run. */
+    public Optional<Unavailable> refusal(int partition) {
+        return runs.isFull(partition) ? behind(partition) : refusal(channels, partition);
+    }
+
+    private static Optional<Unavailable> behind(int partition) {
+        return Optional.of(
+                new Unavailable(
+                        Unavailable.Reason.OVERLOADED,
+                        "partition "
+                                + partition
+                                + " is behind: send the same request again later"));
+    }
+
+    /**
+     * The fast path: whether a plain transfer from the account in {@link Wallets#debited} to the
+     * account {@code payee} of {@code partition} may begin. False if its id was used, a rule
+     * refuses it, or an account is striped.
+     */
+    public static boolean isUsual(
+            Wallets state,
+            CommandId id,
+            long amount,
+            int currency,
+            Id128 payee,
+            int partition,
+            Moment moment) {
+        AccountView source = state.debited();
+        return !id.isInFuture(moment.timeNanos())
+                && (source.isCustomer() || !state.stripes().has(source.name()))
+                && !state.stripes().has(payee)
+                && !state.isUsed(source.name(), id.value())
+                && Transfer.refusalToHold(source, amount, currency).isEmpty()
+                && state.crossings().refusal(partition).isEmpty();
     }
 }

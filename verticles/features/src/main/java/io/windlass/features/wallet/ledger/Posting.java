@@ -43,12 +43,12 @@ public record Posting(
                 levels == 0 ? Skips.NONE : state.skipsOf(before.handle()).named(levels));
     }
 
-    void write(Sink sink) {
+    public void write(Sink sink) {
         sink.u8(levels).u64(handle).u64(posted).u64(held).u64(incoming).u64(previous);
         skips.write(sink, levels);
     }
 
-    static Posting read(Source source) {
+    public static Posting read(Source source) {
         int levels = source.u8();
         long handle = source.u64();
         long posted = source.u64();

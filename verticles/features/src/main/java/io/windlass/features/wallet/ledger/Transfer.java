@@ -54,8 +54,12 @@ public record Transfer(
      */
     public static final String OPERATION = "operation";
 
-    private static final int ID_TEXT = 1;
-    private static final int NOTED = 2;
+    /** The flag of an id that is followed by its text. */
+    public static final int ID_TEXT = 1;
+
+    /** The flag of a transfer that ends with a note. */
+    public static final int NOTED = 2;
+
     private static final int USUAL_BYTES = 512;
 
     /** A transfer without a note. */
@@ -331,17 +335,17 @@ public record Transfer(
 
     /** The hash of tenant, accounts, amount and currency, which fingerprints the request. */
     public long bodyHash() {
-        long subject = amount ^ (long) tenant << 32 ^ (long) currency << 16;
-        return bodyHash(subject, from.name(), to.name());
+        return bodyHash(tenant, currency, amount, from.name(), to.name());
     }
 
     /** Computes the same hash from two existing accounts, using the source's currency. */
     static long bodyHash(AccountView from, AccountView to, long amount) {
-        long subject = amount ^ (long) from.tenant() << 32 ^ (long) from.currency() << 16;
-        return bodyHash(subject, from.name(), to.name());
+        return bodyHash(from.tenant(), from.currency(), amount, from.name(), to.name());
     }
 
-    private static long bodyHash(long subject, Id128 from, Id128 to) {
+    /** Computes the same hash from the name hashes of the accounts. */
+    public static long bodyHash(int tenant, int currency, long amount, Id128 from, Id128 to) {
+        long subject = amount ^ (long) tenant << 32 ^ (long) currency << 16;
         long hash = Hashes.mix(Hashes.mix(subject) ^ from.high());
         hash = Hashes.mix(hash ^ from.low());
         hash = Hashes.mix(hash ^ to.high());

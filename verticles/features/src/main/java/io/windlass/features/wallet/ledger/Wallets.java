@@ -69,6 +69,15 @@ public abstract class Wallets implements ChannelState {
     /** The sequence at which an open request of any protocol has taken this id, or 0. */
     public abstract long begun(Id128 source, Id128 id);
 
+    /**
+     * The event that begins a transfer to another partition in a run. The transfer has passed all
+     * checks.
+     *
+     * @param isTried whether it uses TC/C
+     */
+    public abstract WalletEvent crossing(
+            Transfer transfer, boolean isTried, int partition, Moment moment);
+
     /** The notices that external consumers get of an event. */
     public abstract List<Notice> notices(WalletEvent event, Moment moment);
 
@@ -183,7 +192,8 @@ public abstract class Wallets implements ChannelState {
         return accounts.contains(Key.of(handle)) ? touchId(nameOf(handle), id) : 0;
     }
 
-    long touchId(Id128 source, Id128 id) {
+    /** Prefetches a transaction id that an event will add. */
+    public long touchId(Id128 source, Id128 id) {
         return ids.touch(Key.of(source, id));
     }
 

@@ -1,8 +1,8 @@
 package io.windlass.features.wallet.orders;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.saga.EndTransfer;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.TableSource;
@@ -28,14 +28,15 @@ public final class OpenOrders {
     }
 
     /** Sends the outcome of a transfer to the feature that ordered it, if any. */
-    public void tell(EndTransfer end, Moment moment) {
+    public void tell(
+            Id128 source, Id128 transfer, Optional<WalletRejection> rejection, Moment moment) {
         if (ordered.count() == 0) {
             return;
         }
-        Ordered.Id id = Ordered.Id.of(end.source(), end.id());
+        Ordered.Id id = Ordered.Id.of(source, transfer);
         Optional<Ordered> order = ordered.find(id);
         if (order.isPresent()) {
-            int refusal = end.rejection().map(WalletRejection::number).orElse(0);
+            int refusal = rejection.map(WalletRejection::number).orElse(0);
             order.get().tell(wallets.channels(), moment, refusal, 0, moment.sequence());
             ordered.remove(id);
         }

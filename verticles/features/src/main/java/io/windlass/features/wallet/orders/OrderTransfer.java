@@ -9,10 +9,8 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelCommand;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
-import java.util.List;
 
 /**
  * Moves money for another feature, as a client's transfer would.
@@ -35,8 +33,7 @@ public record OrderTransfer(
         Outcome<Wallets> outcome =
                 transfer.decideEarly(state, moment).orElseGet(() -> decideNew(state, moment));
         if (outcome instanceof Outcome.Logged<Wallets> logged) {
-            Event<Wallets> event = logged.events().get(0);
-            return new Outcome.Logged<>(List.of(TransferOrdered.with(this, event), event));
+            return logged.behind(TransferOrdered.with(this, logged.events().get(0)));
         }
         boolean isLater =
                 outcome instanceof Outcome.Answered<Wallets> answered
@@ -57,7 +54,7 @@ public record OrderTransfer(
     /** An order arrives once, so it may use the home stripe of a striped account. */
     private Outcome<Wallets> decideNew(Wallets state, Moment moment) {
         if (partition != moment.partition()) {
-            return new TransferAcross(transfer, partition, false).decideNew(state);
+            return new TransferAcross(transfer, partition, false).decideNew(state, moment);
         }
         return transfer.note().isEmpty()
                 ? transfer.decideNew(state)

@@ -6,8 +6,8 @@ import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.saga.ReserveRefused;
-import io.windlass.features.wallet.saga.TransferReserved;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
@@ -30,7 +30,7 @@ public record TransferOrdered(OrderTransfer cause, boolean isOpen, int refusal, 
         }
         return next instanceof ReserveRefused no
                 ? new TransferOrdered(cause, false, no.rejection().number(), no.available())
-                : new TransferOrdered(cause, next instanceof TransferReserved, 0, 0);
+                : new TransferOrdered(cause, next instanceof RunEvent, 0, 0);
     }
 
     /** The event of an order under an id that a client has used. */

@@ -9,11 +9,15 @@ import io.windlass.base.wire.Sink;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Amounts;
+import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Settled;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Transferred;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.runs.RunTransfers;
+import io.windlass.features.wallet.runs.SourceStepped;
+import io.windlass.features.wallet.runs.Voucher;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.kernel.answer.Answer;
@@ -177,6 +181,9 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
 
     @Override
     public Optional<Event<Wallets>> usual(Wallets state, int index, Moment moment) {
+        if (isAcross(index)) {
+            return usualAcross(state, index, moment);
+        }
         AccountView source = state.debited();
         AccountView destination = state.credited();
         long debit = handle(state, index, TransferLayout.DEBIT_AT);
@@ -185,7 +192,6 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
         CommandId id = id(index);
         boolean isUsual =
                 isPlain(index)
-                        && !isAcross(index)
                         && amount > 0
                         && debit != credit
                         && state.view(debit, source)
@@ -195,6 +201,36 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
         return isUsual
                 ? Transfer.usual(state, id, amount, currency(index), moment)
                 : Optional.empty();
+    }
+
+    private Optional<Event<Wallets>> usualAcross(Wallets state, int index, Moment moment) {
+        long debit = word(index, TransferLayout.DEBIT_AT);
+        long amount = word(index, TransferLayout.AMOUNT_AT);
+        if (!isPlain(index) || amount <= 0 || !payees.exists(index) || !isOwn(state, debit)) {
+            return Optional.empty();
+        }
+        CommandId id = id(index);
+        int partition = payees.partition(index);
+        if (!Crossings.isUsual(
+                state, id, amount, currency(index), payees.name(index), partition, moment)) {
+            return Optional.empty();
+        }
+        Voucher voucher =
+                Voucher.of(
+                        id.value(),
+                        caller().tenant(),
+                        currency(index),
+                        amount,
+                        state.idBytesOf(debit),
+                        payees.idBytes(index));
+        return Optional.of(
+                RunTransfers.first(
+                        state, voucher, payees.name(index), isTried(index), partition, moment));
+    }
+
+    private boolean isTried(int index) {
+        return u8(bytes(), index * TransferLayout.BYTES + TransferLayout.FLAGS_AT)
+                == TransferLayout.TCC;
     }
 
     @Override
@@ -235,14 +271,17 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
             return Read.good(transfer);
         }
         return Read.good(
-                u8(bytes(), index * TransferLayout.BYTES + TransferLayout.FLAGS_AT)
-                                == TransferLayout.TCC
+                isTried(index)
                         ? GroupTransfer.single(transfer, payees.partition(index), true)
                         : new TransferAcross(transfer, payees.partition(index), true));
     }
 
     @Override
     public void logged(int index, Event<Wallets> event, Moment moment) {
+        if (event instanceof SourceStepped step) {
+            results.stepped(index, step, moment);
+            return;
+        }
         Transferred done = (Transferred) event;
         long from =
                 isStriped(index, TransferLayout.DEBIT_AT) ? Settled.STRIPED : done.from().posted();

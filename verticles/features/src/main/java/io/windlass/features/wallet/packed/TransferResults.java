@@ -4,6 +4,7 @@ import io.windlass.base.layout.ResultLayout;
 import io.windlass.features.wallet.ledger.Begun;
 import io.windlass.features.wallet.ledger.Refusal;
 import io.windlass.features.wallet.ledger.Settled;
+import io.windlass.features.wallet.runs.SourceStepped;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.packed.PackedResults;
@@ -32,6 +33,15 @@ record TransferResults(PackedResults results, boolean tellsTo) {
         results.refused(index, code, replayed ? ResultLayout.REPLAYED : 0);
         if (answer instanceof Rejected rejected && rejected.members() instanceof Refusal refusal) {
             results.stands(index, refusal.moment());
+        }
+    }
+
+    /** Notes that a transfer to another partition has begun, or has succeeded. */
+    void stepped(int index, SourceStepped step, Moment moment) {
+        if (step.isBeginning()) {
+            results.done(index, ResultLayout.PENDING, moment, 0, 0);
+        } else {
+            done(index, step.fromBalance(), step.verdict().balance(), moment, false);
         }
     }
 

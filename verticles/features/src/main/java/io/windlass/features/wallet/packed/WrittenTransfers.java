@@ -3,10 +3,13 @@ package io.windlass.features.wallet.packed;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.Begun;
 import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.GuardedBatch;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.runs.SourceStepped;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
@@ -198,13 +201,31 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
 
     @Override
     public Optional<Event<Wallets>> usual(Wallets state, int index, Moment moment) {
+        if (kind(index) != RECORD && partition(index) != 0) {
+            return usualAcross(state, index, moment);
+        }
         boolean isThere =
                 kind(index) != RECORD
-                        && partition(index) == 0
                         && view(state, index, FROM_HANDLE, FROM, state.debited())
                         && view(state, index, TO_HANDLE, TO, state.credited());
         return isThere
                 ? Transfer.usual(state, id(index), word(index, AMOUNT), currency(index), moment)
+                : Optional.empty();
+    }
+
+    private Optional<Event<Wallets>> usualAcross(Wallets state, int index, Moment moment) {
+        boolean isUsual =
+                view(state, index, FROM_HANDLE, FROM, state.debited())
+                        && Crossings.isUsual(
+                                state,
+                                id(index),
+                                word(index, AMOUNT),
+                                currency(index),
+                                pair(index, TO),
+                                partition(index),
+                                moment);
+        return isUsual
+                ? Optional.of(state.crossing(transfer(index), false, partition(index), moment))
                 : Optional.empty();
     }
 
@@ -224,7 +245,15 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
 
     @Override
     public void logged(int index, Event<Wallets> event, Moment moment) {
-        outcomes.done(index, moment);
+        if (event instanceof SourceStepped step && step.isBeginning()) {
+            outcomes.answered(
+                    index,
+                    new Answer.Accepted(Answer.Success.PENDING, new Begun(id(index), moment)),
+                    false);
+            outcomes.stands(index, moment.partition(), moment.sequence());
+        } else {
+            outcomes.done(index, moment);
+        }
     }
 
     @Override

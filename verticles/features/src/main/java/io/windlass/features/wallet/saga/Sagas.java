@@ -5,13 +5,14 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
-import java.util.function.BiConsumer;
+import java.util.Optional;
 
 /** The open transfers to other partitions. */
 public final class Sagas {
@@ -19,16 +20,22 @@ public final class Sagas {
 
     private final Rows<OpenTransfer> open;
     private final ByteStore bytes;
-    private final BiConsumer<EndTransfer, Moment> onEnd;
+    private final Listener onEnd;
+
+    /** Hears the outcome of each transfer. */
+    @FunctionalInterface
+    public interface Listener {
+        void ended(Id128 source, Id128 id, Optional<WalletRejection> rejection, Moment moment);
+    }
 
     /** Creates the state; {@code onEnd} hears the outcome of each transfer. */
-    public Sagas(TableSource source, BiConsumer<EndTransfer, Moment> onEnd) {
+    public Sagas(TableSource source, Listener onEnd) {
         this.open = source.rows(OpenTransfer.ROWS);
         this.bytes = source.bytes();
         this.onEnd = onEnd;
     }
 
-    static Sagas of(Wallets state) {
+    public static Sagas of(Wallets state) {
         return state.part(Sagas.class);
     }
 
@@ -37,32 +44,52 @@ public final class Sagas {
         return open.count() == 0 ? 0 : open.word(Key.of(source, id), OpenTransfer.SEQUENCE, 0);
     }
 
+    public Optional<OpenTransfer> find(Id128 source, Id128 id) {
+        return open.find(Key.of(source, id));
+    }
+
+    /** Prefetches the row of a transfer. */
+    public long touch(Id128 source, Id128 id) {
+        return open.touch(Key.of(source, id));
+    }
+
+    /** The bytes that the transfer began with. */
+    public byte[] bytes(OpenTransfer row) {
+        return bytes.get(row.reference());
+    }
+
     OpenTransfer open(Id128 source, Id128 id) {
-        return open.find(Key.of(source, id))
+        return find(source, id)
                 .orElseThrow(() -> new Invariant("a transfer ends that is not open"));
     }
 
     Transfer transfer(OpenTransfer row) {
-        return Transfer.read(new Source(bytes.get(row.reference())));
+        return Transfer.read(new Source(bytes(row)));
     }
 
     void begin(Transfer transfer, int partition, Moment moment) {
         Sink sink = new Sink(USUAL_BYTES);
         transfer.write(sink);
-        open.put(
+        begin(transfer.from().name(), transfer.id().value(), sink.toBytes(), partition, moment);
+    }
+
+    /** Opens a transfer; {@code transfer} begins with its canonical form. */
+    public void begin(Id128 source, Id128 id, byte[] transfer, int partition, Moment moment) {
+        open.add(
                 new OpenTransfer(
-                        transfer.from().name(),
-                        transfer.id().value(),
+                        source,
+                        id,
                         moment.sequence(),
                         moment.timeNanos(),
                         partition,
-                        bytes.add(sink.toBytes())));
+                        bytes.add(transfer)));
     }
 
-    void end(EndTransfer end, Moment moment) {
-        OpenTransfer row = open(end.source(), end.id());
+    /** Removes an open transfer, and tells its outcome. */
+    public void end(Id128 source, Id128 id, Optional<WalletRejection> rejection, Moment moment) {
+        OpenTransfer row = open(source, id);
         bytes.remove(row.reference());
         open.remove(row.key());
-        onEnd.accept(end, moment);
+        onEnd.ended(source, id, rejection, moment);
     }
 }

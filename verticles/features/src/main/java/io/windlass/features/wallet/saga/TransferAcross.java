@@ -3,7 +3,6 @@ package io.windlass.features.wallet.saga;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.AccountView;
-import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Touched;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletCommand;
@@ -32,6 +31,8 @@ import java.util.Optional;
  * <p>The money is held at the source until the other partition replies, and is then settled or
  * released. Nothing that was posted is ever taken back.
  *
+ * <p>Format 3 logs the same steps as the events of {@code features.wallet.runs}.
+ *
  * @param transfer the request
  * @param partition the partition of the destination account
  * @param isAwaited whether the client waits for the final outcome
@@ -47,11 +48,11 @@ public record TransferAcross(Transfer transfer, int partition, boolean isAwaited
 
     @Override
     public Outcome<Wallets> decide(Wallets state, Moment moment) {
-        return transfer.decideRouted(state, moment).orElseGet(() -> decideNew(state));
+        return transfer.decideRouted(state, moment).orElseGet(() -> decideNew(state, moment));
     }
 
     /** Decides a well-formed transfer whose id is new. */
-    public Outcome<Wallets> decideNew(Wallets state) {
+    public Outcome<Wallets> decideNew(Wallets state, Moment moment) {
         AccountView source = state.debited();
         if (!state.view(transfer.from().name(), source)) {
             return refuse(transfer, WalletRejection.SOURCE_NOT_FOUND, 0);
@@ -65,12 +66,13 @@ public record TransferAcross(Transfer transfer, int partition, boolean isAwaited
             boolean tellsFunds = no.get() == WalletRejection.INSUFFICIENT_FUNDS;
             return refuse(wanted, no.get(), tellsFunds ? source.available() : 0);
         }
-        Optional<Unavailable> full = Crossings.refusal(state.channels(), partition);
+        Optional<Unavailable> full = state.crossings().refusal(partition);
         if (full.isPresent()) {
             return Outcome.answered(full.get());
         }
         long held = source.held() + amount;
-        return Outcome.logged(
+        return Outcome.preferring(
+                state.crossing(wanted, false, partition, moment),
                 new TransferReserved(
                         new TransferAcross(wanted, partition, isAwaited),
                         Touched.of(state, source, source.posted(), held)));

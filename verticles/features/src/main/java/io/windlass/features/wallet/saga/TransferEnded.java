@@ -52,7 +52,7 @@ public record TransferEnded(
     @Override
     public void evolve(Wallets state, Moment moment) {
         state.channels().receive(cause.arrival());
-        Sagas.of(state).end(cause, moment);
+        Sagas.of(state).end(cause.source(), cause.id(), cause.rejection(), moment);
         state.touch(from, moment.sequence());
         if (cause.rejection().isEmpty()) {
             state.crossings().book(partition, transfer, transfer.amount());

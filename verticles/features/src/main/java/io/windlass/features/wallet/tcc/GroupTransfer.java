@@ -2,7 +2,6 @@ package io.windlass.features.wallet.tcc;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.features.wallet.ledger.ClaimIds;
-import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
@@ -94,7 +93,8 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
         return state.stripes()
                 .misrouted(first(), moment)
                 .or(() -> first().recall(state))
-                .orElseGet(() -> claims(state, moment).before(state, () -> decideNew(state)));
+                .orElseGet(
+                        () -> claims(state, moment).before(state, () -> decideNew(state, moment)));
     }
 
     /** The claims of the id for the other payers whose names belong to this partition. */
@@ -120,7 +120,7 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
         }
     }
 
-    private Outcome<Wallets> decideNew(Wallets state) {
+    private Outcome<Wallets> decideNew(Wallets state, Moment moment) {
         List<Share> own = Share.of(legs, Leg.HERE);
         Changes changes = new Changes(state);
         List<Integer> others = others();
@@ -140,12 +140,15 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
                             > SHARES_BYTES_MAX) {
                 return tooLong();
             }
-            Optional<Unavailable> full = Crossings.refusal(state.channels(), other);
+            Optional<Unavailable> full = state.crossings().refusal(other);
             if (full.isPresent()) {
                 return Outcome.answered(full.get());
             }
         }
-        return Outcome.logged(new GroupEvent.GroupBegun(this, changes.postings()));
+        Event<Wallets> begun = new GroupEvent.GroupBegun(this, changes.postings());
+        return isSingle
+                ? Outcome.preferring(state.crossing(first(), true, others.get(0), moment), begun)
+                : Outcome.logged(begun);
     }
 
     private int legsBytes() {

@@ -123,7 +123,7 @@ public record OpenGroup(
     }
 
     /** Returns a copy in the confirm phase. */
-    OpenGroup confirmed(long newBalance, Moment moment) {
+    public OpenGroup confirmed(long newBalance, Moment moment) {
         return new OpenGroup(
                 id,
                 begunAt,

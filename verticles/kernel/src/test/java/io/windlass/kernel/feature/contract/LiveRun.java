@@ -2,7 +2,6 @@ package io.windlass.kernel.feature.contract;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Mail;
@@ -56,6 +55,7 @@ public final class LiveRun<S> {
     private long time = FIRST_NANOS;
     private Optional<LiveRun<S>> neighbour = Optional.empty();
     private boolean replayed;
+    private boolean fallsBack;
 
     /**
      * One logged event.
@@ -122,6 +122,11 @@ public final class LiveRun<S> {
         return messages.eventType(entry.type());
     }
 
+    /** Whether outcomes with a fallback log that, as they do during an upgrade. */
+    public void fallBack(boolean isUpgrading) {
+        fallsBack = isUpgrading;
+    }
+
     /** Decides a command and returns its answer. */
     public Answer submit(Command<S> command) {
         messages.roundTrip(command);
@@ -134,16 +139,16 @@ public final class LiveRun<S> {
             assertEquals(outcome, again, "decide says another thing the second time");
             Answer answer = log(logged);
             if (command instanceof IdempotentCommand<?>) {
-                assertOnce(command, answer);
+                new Recalls<>(this).assertOnce(command, answer);
             }
             List<Event<S>> events = logged.events();
             return events.get(events.size() - 1).settled(committed, answer);
         }
         if (outcome instanceof Outcome.Recalled<S> recalled) {
             assertEquals(outcome, again, "decide says another thing the second time");
-            Optional<Answer> mismatch = mismatch(command, recalled.sequence());
+            Optional<Answer> mismatch = new Recalls<>(this).mismatch(command, recalled.sequence());
             replayed = mismatch.isEmpty();
-            return mismatch.orElseGet(() -> first(recalled.sequence()));
+            return mismatch.orElseGet(() -> new Recalls<>(this).first(recalled.sequence()));
         }
         Answer answer = ((Outcome.Answered<S>) outcome).answer();
         assertEquals(JsonText.of(answer), JsonText.of(answer), "a document changes");
@@ -167,7 +172,10 @@ public final class LiveRun<S> {
         if (usual.isPresent()) {
             Event<S> event = usual.get();
             Command<S> command = ((Read.Good<Command<S>>) read).value();
-            assertEquals(Outcome.logged(event), command.decide(readOnly, moment), "not as usual");
+            assertEquals(
+                    List.of(event),
+                    ((Outcome.Logged<S>) command.decide(readOnly, moment)).events(),
+                    "not as usual");
             submit(command);
             Entry entry = log.get(log.size() - 1);
             assertArrayEquals(entry.bytes(), messages.roundTrip(event), "not the usual bytes");
@@ -265,7 +273,20 @@ public final class LiveRun<S> {
 
     /** Delivers the committed messages that this partition has sent to itself. */
     public void carry() {
-        Mail.of(feature, feature.state(tables.committed())).forEach(this::submit);
+        S state = feature.state(tables.committed());
+        Mail.of(feature, state).forEach(this::submit);
+        stepsFor(this).forEach(this::submit);
+    }
+
+    /** The committed steps of runs that {@code receiver} has not taken, each as a command. */
+    public List<Command<S>> stepsFor(LiveRun<S> receiver) {
+        Moment now = committedCount == 0 ? next() : log.get(committedCount - 1).moment();
+        return Mail.steps(
+                feature,
+                committed,
+                new ReadLog<>(this, now),
+                receiver.readOnly,
+                receiver.partition);
     }
 
     /** Advances time, then submits what is due here, at external services and in the neighbour. */
@@ -339,15 +360,21 @@ public final class LiveRun<S> {
                     command.touch(readOnly);
                     command.touchBehind(readOnly);
                 });
-        return aged.read(
-                tables.ageing().decided(), () -> feature.decide(command, readOnly, next()));
+        Outcome<S> outcome =
+                aged.read(
+                        tables.ageing().decided(), () -> feature.decide(command, readOnly, next()));
+        return fallsBack
+                        && outcome instanceof Outcome.Logged<S> logged
+                        && !logged.fallback().isEmpty()
+                ? new Outcome.Logged<>(logged.fallback())
+                : outcome;
     }
 
     private <T> T read(Supplier<T> reader) {
         return aged.read(tables.ageing().committed(), () -> feature.read(committed, reader));
     }
 
-    private Moment next() {
+    Moment next() {
         return new Moment(partition, log.size() + 1L, time);
     }
 
@@ -368,33 +395,5 @@ public final class LiveRun<S> {
             log.add(new Entry(event.type(), bytes, moment, JsonText.of(last)));
         }
         return last;
-    }
-
-    /** Checks that a just decided command with an id is now recognized as a duplicate. */
-    private void assertOnce(Command<S> command, Answer answer) {
-        Outcome<S> repeated = command.decide(readOnly, next());
-        if (!(repeated instanceof Outcome.Recalled<S> recalled)) {
-            throw new AssertionError("an id was forgotten: " + command + " -> " + repeated);
-        }
-        long sequence = recalled.sequence();
-        assertEquals(Optional.empty(), mismatch(command, sequence), "a command is not itself");
-        assertEquals(JsonText.of(answer), JsonText.of(first(sequence)));
-    }
-
-    /** The answer to the first use of an id. */
-    private Answer first(long sequence) {
-        Entry entry = log.get((int) sequence - 1);
-        Answer answer = event(entry).answer(readOnly, entry.moment());
-        assertEquals(entry.answer(), JsonText.of(answer), "a replayed answer differs");
-        return answer;
-    }
-
-    private Optional<Answer> mismatch(Command<S> command, long sequence) {
-        assertTrue(command instanceof IdempotentCommand<?>, "a command without an id was recalled");
-        assertTrue(sequence >= 1 && sequence <= log.size(), "the first use is not in the log");
-        Entry entry = log.get((int) sequence - 1);
-        @SuppressWarnings("unchecked")
-        IdempotentCommand<S> recalling = (IdempotentCommand<S>) command;
-        return recalling.mismatch(readOnly, event(entry), entry.moment());
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,14 @@ record ReadLog<S>(LiveRun<S> run, Moment newest) implements LoggedEvents<S> {
                 sequence >= 1 && sequence <= newest.sequence(),
                 () -> "a question reads what is not committed: " + sequence);
         LiveRun.Entry entry = run.log().get((int) sequence - 1);
-        return Optional.of(new Logged<>(run.type(entry).name(), run.event(entry), entry.moment()));
+        Event<S> stored = run.event(entry);
+        Event<S> shown = stored.asShown();
+        return Optional.of(
+                new Logged<>(
+                        new Messages<>(run.feature()).eventType(shown.type()).name(),
+                        shown,
+                        stored,
+                        entry.moment()));
     }
 
     @Override
@@ -43,7 +51,7 @@ record ReadLog<S>(LiveRun<S> run, Moment newest) implements LoggedEvents<S> {
 
     @Override
     public long readOn(long sequence, int max, IntPredicate isSkipped, Consumer<Logged<S>> reader) {
-        if (!isSkipped.test(run.log().get((int) sequence - 1).type())) {
+        if (!isSkipped.test(run.event(run.log().get((int) sequence - 1)).shownType())) {
             at(sequence).ifPresent(reader);
         }
         return sequence + 1;

@@ -1,0 +1,100 @@
+package io.windlass.server.simulation.wallet;
+
+import io.windlass.base.wire.Source;
+import io.windlass.server.simulation.wallet.HoldFact.Posted;
+import io.windlass.server.simulation.wallet.TriedFact.Failure;
+import io.windlass.server.simulation.wallet.TriedFact.Group;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Parses the events of transfers that cross in runs into the facts of their protocols. The sender
+ * of a step is the negated number of its partition, and its number the sender's sequence.
+ */
+final class StepFacts {
+    private static final int AT_SOURCE = 0x01D0;
+    private static final int AT_DESTINATION = 0x01D1;
+
+    private static final int[] MARKS = {0, 2, 0, 1, 2, 4};
+    private static final int FINISHED = 5;
+
+    private StepFacts() {}
+
+    static boolean has(int type) {
+        return type == AT_SOURCE || type == AT_DESTINATION;
+    }
+
+    static Fact read(int type, Source source) {
+        return type == AT_SOURCE ? atSource(source) : atDestination(source);
+    }
+
+    private static Fact atSource(Source source) {
+        int kind = source.u8();
+        int code = source.u8();
+        source.u16();
+        int other = source.u16();
+        source.u64();
+        List<Posted> accounts = kind == FINISHED ? List.of() : List.of(HoldFact.posted(source));
+        source.position(source.position() + (kind == FINISHED ? 24 : 16));
+        Fact.Wanted wanted = Fact.wanted(new Source(source.blob()));
+        long number = 0;
+        long toBalance = 0;
+        long fromBalance = 0;
+        for (int i = 0; i < MARKS[kind]; i++) {
+            number = source.u64();
+            source.u64();
+            fromBalance = toBalance;
+            toBalance = source.u64();
+        }
+        Group group = new Group(List.of(new TriedFact.Leg(wanted, 0, other)), true);
+        return switch (kind) {
+            case 0 -> new Fact.Reserved(wanted, touched(accounts));
+            case 1 ->
+                    new Fact.Ended(
+                            -other, number, wanted, code, toBalance, other, touched(accounts));
+            case 2 -> new TriedFact.Begun(group, accounts);
+            case 3 -> new TriedFact.Heard(-other, number, Groups.key(wanted), true, accounts);
+            default ->
+                    new TriedFact.Ended(
+                            -other, number, group, failure(code), fromBalance, toBalance, accounts);
+        };
+    }
+
+    private static Fact atDestination(Source source) {
+        int demand = source.u8();
+        int code = source.u8();
+        source.u16();
+        int other = source.u16();
+        source.u64();
+        List<Posted> accounts = code == 0 ? List.of(HoldFact.posted(source)) : List.of();
+        long number = source.u64();
+        source.u64();
+        Fact.Wanted wanted = Fact.wanted(new Source(source.blob()));
+        return switch (demand) {
+            case 0 -> new Fact.Credited(-other, number, wanted, code, touched(accounts));
+            case 1 ->
+                    new TriedFact.Tried(
+                            -other, number, Groups.key(wanted), failure(code), accounts);
+            default ->
+                    new TriedFact.BranchEnded(-other, number, Groups.key(wanted), true, accounts);
+        };
+    }
+
+    private static Optional<Failure> failure(int code) {
+        return code == 0 ? Optional.empty() : Optional.of(new Failure(0, code));
+    }
+
+    private static Fact.Touched touched(List<Posted> accounts) {
+        return accounts.stream()
+                .map(
+                        one ->
+                                new Fact.Touched(
+                                        one.handle(),
+                                        one.posted(),
+                                        one.held(),
+                                        one.previous(),
+                                        one.levels()))
+                .findFirst()
+                .orElse(new Fact.Touched(0, 0, 0, 0, 0));
+    }
+}

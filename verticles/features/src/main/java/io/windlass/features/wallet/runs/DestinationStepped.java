@@ -1,0 +1,137 @@
+package io.windlass.features.wallet.runs;
+
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Posting;
+import io.windlass.features.wallet.ledger.WalletEvent;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.packed.RunEvent;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The receiver's partition has done what the payer's demanded, or has refused it.
+ *
+ * <pre>
+ *   demand u8 | rejection u8, 0 for none | link | account unless it was refused
+ *   sequence of the demand u64 | payer u64 | transfer
+ * </pre>
+ *
+ * @param code the log code of the refusal; 0 if there is none
+ * @param account the destination account after the event; empty if it was refused
+ * @param answered the sequence of the demand in the payer's partition
+ * @param payer the handle of the source account
+ */
+@Message(value = DestinationStepped.TYPE, format = Crossings.RUNS_FORMAT)
+public record DestinationStepped(
+        Demand demand,
+        int code,
+        Link link,
+        Optional<Posting> account,
+        long answered,
+        long payer,
+        Voucher voucher)
+        implements WalletEvent, RunEvent<Wallets> {
+    public static final int TYPE = 0x01D1;
+
+    @Override
+    public int type() {
+        return TYPE;
+    }
+
+    @Override
+    public void write(Sink sink) {
+        sink.u8(demand.code).u8(code);
+        link.write(sink);
+        if (account.isPresent()) {
+            account.get().write(sink);
+        }
+        sink.u64(answered).u64(payer);
+        voucher.write(sink);
+    }
+
+    @Override
+    public void evolve(Wallets state, Moment moment) {
+        state.crossings().runs().record(this, link.other(), answered, moment);
+        if (account.isEmpty()) {
+            return;
+        }
+        state.post(account.get(), moment.sequence());
+        if (demand != Demand.TRY) {
+            state.crossings()
+                    .book(link.other(), voucher.tenant(), voucher.currency(), -voucher.amount());
+            if (voucher.hasNote()) {
+                state.reversals().take(voucher.transfer());
+            }
+        }
+    }
+
+    @Override
+    public int receiver() {
+        return link.other();
+    }
+
+    @Override
+    public long previous() {
+        return link.previous();
+    }
+
+    @Override
+    public void writeStep(Sink sink) {
+        long balance = account.isPresent() ? account.get().posted() : 0;
+        demand.writeVerdict(sink, payer, voucher.id(), code, answered, balance);
+    }
+
+    @Override
+    public boolean hasSucceeded() {
+        return code == 0;
+    }
+
+    @Override
+    public Event<Wallets> asShown() {
+        return ReleasedEvents.of(this);
+    }
+
+    @Override
+    public int shownType() {
+        return demand.shownType;
+    }
+
+    /** Returns an empty acknowledgement to the sending partition. */
+    @Override
+    public Answer answer(Wallets state, Moment moment) {
+        return Answer.done(out -> {});
+    }
+
+    /** The source's last step counts the transfer. */
+    @Override
+    public void countBusinessEvents(Wallets state, Moment moment, Consumer<String> counter) {}
+
+    @Override
+    public Command<Wallets> cause(Wallets state) {
+        return TakeRun.next(
+                state,
+                link.other(),
+                new Mark(answered, 0, 0),
+                sink -> demand.write(sink, payer, voucher.transfer().to().name(), voucher));
+    }
+
+    static DestinationStepped read(Source source) {
+        Demand demand = Demand.of(source.u8());
+        int code = source.u8();
+        return new DestinationStepped(
+                demand,
+                code,
+                Link.read(source),
+                code == 0 ? Optional.of(Posting.read(source)) : Optional.empty(),
+                source.u64(),
+                source.u64(),
+                Voucher.read(source));
+    }
+}

@@ -1,0 +1,127 @@
+package io.windlass.kernel.channel;
+
+import io.windlass.kernel.answer.AnswerNumbers;
+import io.windlass.kernel.packed.Run;
+import io.windlass.kernel.packed.RunCommand;
+import io.windlass.kernel.partition.Partition;
+import io.windlass.kernel.ports.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Sends the committed steps of a partition while this node leads it: one run at a time to each
+ * receiver. Steps that are not in memory, as after a change of leader, are read from the log once
+ * the receiver has said which it lacks. Used on the partition's loop.
+ */
+final class RunCourier<S extends ChannelState> {
+    private final RunFeature<S> feature;
+    private final Carrier carrier;
+    private final Clock clock;
+    private final Map<Integer, Way> ways = new HashMap<>();
+
+    RunCourier(RunFeature<S> feature, Carrier carrier, Clock clock) {
+        this.feature = feature;
+        this.carrier = carrier;
+        this.clock = clock;
+    }
+
+    /** See {@link Courier#look}. */
+    void look(Partition partition) {
+        collect(partition);
+        feature.runPeers(partition.committed(feature))
+                .forEach(peer -> way(peer.partition()).goOn(partition, false));
+    }
+
+    private void collect(Partition partition) {
+        partition.departures().forEach(one -> way(one.receiver()).queue.add(one.run()));
+    }
+
+    private Way way(int receiver) {
+        return ways.computeIfAbsent(receiver, Way::new);
+    }
+
+    /** The deliveries to one receiver. */
+    private final class Way {
+        private final int receiver;
+        private final RunQueue queue = new RunQueue();
+        private long attempt;
+        private boolean isResting;
+        private long restsUntil;
+
+        Way(int receiver) {
+            this.receiver = receiver;
+        }
+
+        /** {@code hasHeard} tells that the receiver has just said how far it is. */
+        void goOn(Partition partition, boolean hasHeard) {
+            if (!partition.isLeading() || (isResting && clock.monotonicNanos() - restsUntil < 0)) {
+                return;
+            }
+            long sent = feature.runPeers(partition.committed(feature)).sent(receiver);
+            if (sent <= queue.taken()) {
+                return;
+            }
+            long own = ++attempt;
+            rest(Courier.PATIENCE_NANOS);
+            Optional<Run> next = queue.next();
+            if (next.isEmpty() && hasHeard) {
+                read(partition, sent, own);
+            } else {
+                send(
+                        partition,
+                        next.orElseGet(() -> Run.empty(partition.committed().partition())),
+                        own);
+            }
+        }
+
+        private void send(Partition partition, Run run, long own) {
+            carrier.carry(
+                    receiver,
+                    feature,
+                    List.of(feature.taking(run)),
+                    replies -> {
+                        long received =
+                                replies.isEmpty()
+                                        ? -1
+                                        : AnswerNumbers.of(
+                                                replies.get(0).answer(), RunCommand.RECEIVED);
+                        queue.confirm(received);
+                        ended(partition, own, received >= run.last());
+                    });
+        }
+
+        private void read(Partition partition, long sent, long own) {
+            Consumer<Run> onRead =
+                    run -> {
+                        if (own == attempt) {
+                            queue.found(run);
+                        }
+                    };
+            partition.ask(
+                    feature,
+                    new StepsInLog<>(queue.missing(sent), queue.taken(), onRead),
+                    reply -> ended(partition, own, reply.isAccepted()));
+        }
+
+        private void ended(Partition partition, long own, boolean hasSucceeded) {
+            if (own != attempt) {
+                return;
+            }
+            if (hasSucceeded) {
+                isResting = false;
+                collect(partition);
+                goOn(partition, true);
+            } else {
+                rest(Courier.PAUSE_NANOS);
+            }
+        }
+
+        private void rest(long nanos) {
+            isResting = true;
+            restsUntil = clock.monotonicNanos() + nanos;
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.windlass.kernel.channel;
+
+import io.windlass.kernel.packed.RunEvent;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.Rows;
+import io.windlass.kernel.table.TableSource;
+import java.util.function.Consumer;
+
+/** The partitions that a feature exchanges runs with, as decided or as committed. */
+public final class RunPeers {
+    private final Rows<RunPeer> peers;
+
+    /** The rows of a {@link #table} in {@code source}. */
+    @SuppressWarnings("unchecked")
+    public RunPeers(TableSource source, RowType<?> table) {
+        this.peers = source.rows((RowType<RunPeer>) table);
+    }
+
+    /** The table of the feature with this name. */
+    public static RowType<?> table(String feature) {
+        return new RunPeer.Layout(feature + "-runs");
+    }
+
+    /** The sequence of the newest event with a step for {@code partition}; 0 for none. */
+    public long sent(int partition) {
+        return peers.word(Key.of(partition), RunPeer.SENT, 0);
+    }
+
+    /** The sequence of the newest step that was taken from {@code partition}; 0 for none. */
+    public long received(int partition) {
+        return peers.word(Key.of(partition), RunPeer.RECEIVED, 0);
+    }
+
+    /**
+     * Whether so many commands wait for {@code partition} that rules should refuse further ones.
+     */
+    public boolean isFull(int partition) {
+        return peers.word(Key.of(partition), RunPeer.OPEN, 0) >= Channels.OPEN_MAX;
+    }
+
+    /**
+     * Records a {@link RunEvent}. Called by that event only.
+     *
+     * @param partition the other partition
+     * @param cause the sequence of the step that the event takes; unused if it is a beginning
+     */
+    public void record(RunEvent<?> event, int partition, long cause, Moment moment) {
+        int opened = event.isBeginning() ? 1 : event.begun() != 0 ? -1 : 0;
+        long sent = event.receiver() == 0 ? 0 : moment.sequence();
+        long received = event.isBeginning() ? 0 : cause;
+        if (!peers.contains(Key.of(partition))) {
+            peers.add(new RunPeer(partition, sent, received, opened));
+            return;
+        }
+        peers.change(
+                partition,
+                (words, at) -> {
+                    words[at + RunPeer.SENT] = Math.max(words[at + RunPeer.SENT], sent);
+                    words[at + RunPeer.RECEIVED] = Math.max(words[at + RunPeer.RECEIVED], received);
+                    words[at + RunPeer.OPEN] += opened;
+                });
+    }
+
+    /** Reads every peer. Committed rows only. */
+    void forEach(Consumer<RunPeer> reader) {
+        peers.forEach(reader);
+    }
+}

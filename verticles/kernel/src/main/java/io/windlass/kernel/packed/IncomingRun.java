@@ -1,0 +1,79 @@
+package io.windlass.kernel.packed;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
+
+/** The steps of a run as packed commands, with one answer for all of them. */
+public final class IncomingRun<S> implements PackedItems<S> {
+    private final RunCommand<S> command;
+    private Optional<Answer> refusal = Optional.empty();
+
+    /** Steps that have no answers yet. */
+    public IncomingRun(RunCommand<S> command) {
+        this.command = command;
+    }
+
+    /** The first refusal of a step, or else the position that the sender may go on from. */
+    public Answer answer(S committed) {
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        long received = command.received(committed);
+        return Answer.done(out -> out.number(RunCommand.RECEIVED, received));
+    }
+
+    @Override
+    public int count() {
+        return command.run().count();
+    }
+
+    @Override
+    public int commandBytes() {
+        return command.bytes() / count();
+    }
+
+    @Override
+    public int partition(int index, int partitions) {
+        throw new Invariant("a run is routed as a whole");
+    }
+
+    @Override
+    public long touch(S state, int index) {
+        return command.touchStep(state, index);
+    }
+
+    @Override
+    public long touchBehind(S state, int index) {
+        return command.touchBehindStep(state, index);
+    }
+
+    @Override
+    public Optional<Event<S>> usual(S state, int index, Moment moment) {
+        return command.decideStep(state, index, moment);
+    }
+
+    @Override
+    public Command<S> command(int index) {
+        return command.with(command.run().only(index));
+    }
+
+    @Override
+    public void logged(int index, Event<S> event, Moment moment) {}
+
+    @Override
+    public void answered(int index, Answer answer, boolean replayed) {
+        if (answer instanceof Unavailable && refusal.isEmpty()) {
+            refusal = Optional.of(answer);
+        }
+    }
+
+    @Override
+    public Optional<Unavailable.Reason> unavailable(int index) {
+        return refusal.map(why -> ((Unavailable) why).reason());
+    }
+}

@@ -1,0 +1,78 @@
+package io.windlass.kernel.packed;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+
+/**
+ * A {@link Run} as a command of the receiving partition. The partition decides it step by step, as
+ * it does packed commands, and answers with {@link #RECEIVED}.
+ *
+ * @param <S> the state of the feature
+ */
+public interface RunCommand<S> extends Command<S> {
+    /** The member of the answer that has the committed {@link #received}. */
+    String RECEIVED = "received";
+
+    /** The steps. */
+    Run run();
+
+    /** The same command with other steps. */
+    RunCommand<S> with(Run other);
+
+    /** The sequence of the newest step that was taken from the sender; 0 for none. */
+    long received(S state);
+
+    /** See {@link Command#touch}. */
+    long touchStep(S state, int step);
+
+    /** See {@link Command#touchBehind}. */
+    long touchBehindStep(S state, int step);
+
+    /**
+     * Decides the step that follows the {@link #received} one. Its event records the receipt.
+     *
+     * @return empty if the step answers one that is unknown here, as it may be to a deposed leader
+     */
+    Optional<Event<S>> decideNext(S state, int step, Moment moment);
+
+    /** The event of a step; empty if the step is not the next one. */
+    default Optional<Event<S>> decideStep(S state, int step, Moment moment) {
+        return run().previous(step) == received(state)
+                ? decideNext(state, step, moment)
+                : Optional.empty();
+    }
+
+    /** Decides a run of one step: a duplicate has no effect, and a gap is refused. */
+    @Override
+    default Outcome<S> decide(S state, Moment moment) {
+        Invariant.hold(run().count() == 1, "a run is decided step by step");
+        if (run().last() <= received(state)) {
+            return Outcome.answered(Answer.done(out -> {}));
+        }
+        return decideStep(state, 0, moment)
+                .map(Outcome::logged)
+                .orElseGet(
+                        () ->
+                                Outcome.answered(
+                                        new Unavailable(
+                                                Unavailable.Reason.OVERLOADED,
+                                                "the step before this one has not arrived")));
+    }
+
+    /** A step continues work that was admitted elsewhere. */
+    @Override
+    default boolean isFreeing() {
+        return true;
+    }
+
+    @Override
+    default int bytes() {
+        return 2 * run().bytes().length + 512;
+    }
+}
