@@ -71,6 +71,7 @@
     <aircompressor.version>2.0.3</aircompressor.version>
     <archunit.version>1.4.1</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <awssdk.version>2.59.7</awssdk.version>
     <chronicle.version>2026.4</chronicle.version>
     <chartjs.version>4.4.3</chartjs.version>
     <commonmark.version>0.33.0</commonmark.version>
@@ -272,6 +273,31 @@
         <groupId>at.yawk.lz4</groupId>
         <artifactId>lz4-java</artifactId>
         <version>${lz4.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${awssdk.version}</version>
+        <exclusions>
+          <!-- The HTTP client of the JDK serves instead. -->
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>url-connection-client</artifactId>
+        <version>${awssdk.version}</version>
       </dependency>
       <dependency>
         <groupId>com.hazelcast</groupId>

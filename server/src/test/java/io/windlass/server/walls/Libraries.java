@@ -33,6 +33,7 @@ final class Libraries {
                         "edge.external.kafka",
                         "edge.kafkawire",
                         "metrics.ingest"),
+                library("AWS SDK", List.of("software.amazon"), "edge.external.s3"),
                 library("Aircompressor", List.of("io.airlift"), "metrics.remote"),
                 library("Prowide", List.of("com.prowidesoftware"), "server.imports"),
                 library("RE2/J", List.of("com.google.re2j"), "metrics.promql"),

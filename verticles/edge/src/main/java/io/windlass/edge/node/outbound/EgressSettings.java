@@ -28,7 +28,7 @@ public record EgressSettings(
     }
 
     /** The proxy for {@code host}, if it has one. */
-    Optional<ProxyOptions> proxyFor(String host) {
+    public Optional<ProxyOptions> proxyFor(String host) {
         String name = host.toLowerCase(Locale.ROOT);
         boolean isDirect =
                 direct.stream()
