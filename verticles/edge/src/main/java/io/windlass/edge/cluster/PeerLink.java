@@ -4,6 +4,7 @@ package io.windlass.edge.cluster;
  * The links between nodes that belong to no partition. A partition's link has its number, from 1.
  */
 public enum PeerLink {
+    FILES(-9),
     SIGNALS(0),
     LOCATIONS(-1),
     SAMPLES(-2),

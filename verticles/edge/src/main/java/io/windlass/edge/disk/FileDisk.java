@@ -77,6 +77,13 @@ public final class FileDisk implements Disk, Closeable {
             throws IOException {
         Directories.make(root);
         DirectoryLock lock = DirectoryLock.take(root);
+        if (Files.exists(FileNames.restore(root))) {
+            lock.close();
+            throw new IOException(
+                    "a restore into "
+                            + root
+                            + " was interrupted: empty the directory and restore again");
+        }
         Directories.makePrivate(root);
         DiskBudget budget = new DiskBudget(root, reserveBytes);
         ZeroFiller filler = new ZeroFiller(fillBytesPerSecond, budget);

@@ -32,6 +32,11 @@ final class FileNames {
         return root.resolve(MARK + "ballast");
     }
 
+    /** The directory in which a restore gathers its files. */
+    static Path restore(Path root) {
+        return root.resolve(MARK + "restore");
+    }
+
     static Path used(Path root) {
         return root.resolve(MARK + "used");
     }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A read-only view of a data directory that needs no lock. Any thread may call.
@@ -43,6 +44,20 @@ public record FileView(Path root) implements ReadableDisk {
         try (FileChannel channel =
                 FileChannels.open(FileNames.file(root, path), StandardOpenOption.READ)) {
             return channel.map(FileChannel.MapMode.READ_ONLY, 0, bytes);
+        }
+    }
+
+    /** The names of the directories directly inside a directory, sorted; empty if none. */
+    public List<String> directories(String directory) throws IOException {
+        Path place = root.resolve(DiskPath.directory(directory));
+        if (!Files.isDirectory(place)) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.list(place)) {
+            return all.filter(Files::isDirectory)
+                    .map(one -> one.getFileName().toString())
+                    .sorted()
+                    .toList();
         }
     }
 

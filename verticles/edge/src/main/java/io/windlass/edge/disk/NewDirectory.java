@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -26,13 +27,18 @@ import java.util.stream.Stream;
 public final class NewDirectory implements CopyTarget, Closeable {
     private final Path place;
     private final Path temporary;
+
+    /** Held while the files are gathered inside the directory, which may be a mount point. */
+    private final Optional<DirectoryLock> inside;
+
     private final Map<String, FileSum> sums = new TreeMap<>();
     private Optional<FileChannel> open = Optional.empty();
     private String openPath = "";
     private boolean published;
 
-    private NewDirectory(Path place, Path temporary) {
+    private NewDirectory(Path place, Path temporary, Optional<DirectoryLock> inside) {
         this.place = place;
+        this.inside = inside;
         this.temporary = temporary;
     }
 
@@ -58,7 +64,52 @@ public final class NewDirectory implements CopyTarget, Closeable {
         Directories.make(place.getParent());
         Files.createDirectory(temporary);
         Directories.makePrivate(temporary);
-        return new NewDirectory(place, temporary);
+        return new NewDirectory(place, temporary, Optional.empty());
+    }
+
+    /**
+     * Begins to fill a data directory that is missing or empty. No node starts on it until it is
+     * published or closed, also after a crash.
+     *
+     * @throws FileAlreadyExistsException naming a file that is there
+     */
+    public static NewDirectory fill(Path directory) throws IOException {
+        Directories.make(directory);
+        Path place = directory.toRealPath();
+        Path temporary = FileNames.restore(place);
+        refuseFiles(place);
+        DirectoryLock lock = DirectoryLock.take(place);
+        try {
+            refuseFiles(place);
+            Directories.makePrivate(place);
+            deleteAll(temporary);
+            Directories.make(temporary);
+        } catch (IOException e) {
+            lock.close();
+            throw e;
+        }
+        return new NewDirectory(place, temporary, Optional.of(lock));
+    }
+
+    /** Passes over what a new file system or an interrupted restore has, and empty directories. */
+    private static void refuseFiles(Path place) throws IOException {
+        Set<Path> allowed =
+                Set.of(
+                        FileNames.lock(place),
+                        FileNames.restore(place),
+                        place.resolve("lost+found"));
+        for (Path entry : entries(place)) {
+            if (!allowed.contains(entry)
+                    && !(Files.isDirectory(entry) && entries(entry).isEmpty())) {
+                throw new FileAlreadyExistsException(entry.toString());
+            }
+        }
+    }
+
+    private static List<Path> entries(Path directory) throws IOException {
+        try (Stream<Path> all = Files.list(directory)) {
+            return all.sorted().toList();
+        }
     }
 
     @Override
@@ -108,9 +159,26 @@ public final class NewDirectory implements CopyTarget, Closeable {
         for (Path directory : directories) {
             Directories.sync(directory);
         }
-        Files.move(temporary, place, StandardCopyOption.ATOMIC_MOVE);
+        if (inside.isPresent()) {
+            moveUp();
+        } else {
+            Files.move(temporary, place, StandardCopyOption.ATOMIC_MOVE);
+            published = true;
+            Directories.sync(place.getParent());
+        }
+    }
+
+    /**
+     * The temporary directory goes last, and stays after a failure, so no node starts on a part.
+     */
+    private void moveUp() throws IOException {
         published = true;
-        Directories.sync(place.getParent());
+        for (Path entry : entries(temporary)) {
+            Files.move(entry, place.resolve(entry.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+        }
+        Directories.sync(place);
+        Files.delete(temporary);
+        Directories.sync(place);
     }
 
     @Override
@@ -119,8 +187,17 @@ public final class NewDirectory implements CopyTarget, Closeable {
             open.get().close();
             open = Optional.empty();
         }
-        if (!published && Files.exists(temporary)) {
-            try (Stream<Path> all = Files.walk(temporary)) {
+        if (!published) {
+            deleteAll(temporary);
+        }
+        if (inside.isPresent()) {
+            inside.get().close();
+        }
+    }
+
+    private static void deleteAll(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            try (Stream<Path> all = Files.walk(directory)) {
                 for (Path path : all.sorted(Collections.reverseOrder()).toList()) {
                     Files.delete(path);
                 }

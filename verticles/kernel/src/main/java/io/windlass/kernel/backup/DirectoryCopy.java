@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Copies all partitions of a data directory as of one moment; the package page says how.
@@ -14,9 +15,21 @@ import java.util.List;
  * @param disk the node's data directory
  * @param target where the copy goes
  * @param progress receives progress reports
+ * @param catchUp waits for replicas that lag
+ * @param earlier the backup whose segments this one may share
  */
-public record DirectoryCopy(ReadableDisk disk, CopyTarget target, BackupProgress progress) {
+public record DirectoryCopy(
+        ReadableDisk disk,
+        CopyTarget target,
+        BackupProgress progress,
+        CatchUp catchUp,
+        Optional<EarlierCopy> earlier) {
     private static final int BLOCK_BYTES = 1 << 22;
+
+    /** A copy of every byte, as the replicas have it. */
+    public DirectoryCopy(ReadableDisk disk, CopyTarget target, BackupProgress progress) {
+        this(disk, target, progress, CatchUp.NONE, Optional.empty());
+    }
 
     /**
      * The result of a copy.
@@ -42,9 +55,18 @@ public record DirectoryCopy(ReadableDisk disk, CopyTarget target, BackupProgress
         }
     }
 
+    /** Copies a partition that keeps its events up to the frame that ends with {@code last}. */
+    public CopiedPartition copyUpTo(LogSettings log, long last) throws IOException {
+        try (PartitionCopy copy = new PartitionCopy(this, log, ByteBuffer.allocate(BLOCK_BYTES))) {
+            copy.begin(last);
+            copy.copyCommitted();
+            return copy.finish();
+        }
+    }
+
     private static Copied copyAll(List<PartitionCopy> copies) throws IOException {
         for (PartitionCopy copy : copies) {
-            copy.begin();
+            copy.begin(Long.MAX_VALUE);
         }
         long moment = 0;
         for (PartitionCopy copy : copies) {

@@ -24,6 +24,8 @@ final class PartitionCopy implements Closeable {
     private final LogSettings settings;
     private final CopyTarget target;
     private final BackupProgress progress;
+    private final CatchUp catchUp;
+    private final Optional<EarlierCopy> earlier;
     private final HeldFiles held;
     private final LogCopy log;
     private KeptFiles kept = KeptFiles.NONE;
@@ -36,18 +38,31 @@ final class PartitionCopy implements Closeable {
         this.settings = settings;
         this.target = whole.target();
         this.progress = whole.progress();
+        this.catchUp = whole.catchUp();
+        this.earlier = whole.earlier();
         this.held = new HeldFiles(disk);
         this.log = new LogCopy(held, settings, target, block);
     }
 
-    /** Step 1: copies the snapshot, and reads the replica record and the commit hint. */
-    void begin() throws IOException {
+    /**
+     * Step 1: copies the snapshot, and reads the replica record and the commit hint.
+     *
+     * @param last the sequence after which no event is copied
+     */
+    void begin(long last) throws IOException {
+        catchUp.await(settings.partition());
+        log.endWith(last);
         if (settings.firstSegment(disk) > 1) {
             held.hold(settings);
         }
-        snapshot = new SnapshotCopy(disk, settings, target).copy();
+        snapshot = new SnapshotCopy(disk, settings, target).copyUpTo(last);
         if (snapshot.isPresent()) {
             beginAt(snapshot.get().segments().get(0));
+            if (earlier.isPresent()) {
+                new SharedSegments(held, settings, earlier.get())
+                        .adopt(log.index() + 1, snapshot.get())
+                        .ifPresent(log::beginWith);
+            }
         }
         replica = ReplicaCopy.of(disk, settings.directory());
         committed =
@@ -100,6 +115,7 @@ final class PartitionCopy implements Closeable {
 
     /** Step 3: copies the frames stamped up to {@code timeNanos}. */
     void copyUntil(long timeNanos) throws IOException {
+        catchUp.await(settings.partition());
         copy(Math.max(committed, hint()), timeNanos);
     }
 
@@ -107,7 +123,11 @@ final class PartitionCopy implements Closeable {
     CopiedPartition finish() throws IOException {
         copyKept();
         if (replica.isPresent()) {
-            replica.get().write(target, settings.directory(), log.index());
+            ReplicaCopy record = replica.get();
+            if (record.index() > log.index()) {
+                record = record.endingWith(log.index(), log.term(), log.sequence());
+            }
+            record.write(target, settings.directory(), log.index());
             target.append(
                     CommitHint.path(settings.directory()),
                     ByteBuffer.wrap(CommitHint.file(log.index())));

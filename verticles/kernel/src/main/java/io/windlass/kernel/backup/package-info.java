@@ -18,12 +18,16 @@
  * the same case, with the lowest partition as p: it may be ahead of the others, which catch up at
  * startup, but never behind them.
  *
+ * <p>In a cluster the clocks of the leaders differ a little, so the last moments of a backup may
+ * not fit together. A restore finds the exact end with {@link ConsistentCut}.
+ *
  * <p><em>The steps.</em>
  *
  * <ol>
  *   <li>For each partition, copy and verify the newest snapshot (first, because the node removes
- *       old ones) and its archive files. Then read the replica record with its term, and the commit
- *       hint. All three indexes are committed; the highest is H.
+ *       old ones) and its archive files. Adopt the segments that an earlier backup has ({@link
+ *       SharedSegments}). Then read the replica record with its term, and the commit hint. All
+ *       three indexes are committed; the highest is H.
  *   <li>Copy each log up to its H. T is the latest time copied from any partition.
  *   <li>Copy the rest of each log up to T, bounded by a freshly read commit hint, which covers the
  *       frames that had committed by T.

@@ -100,6 +100,22 @@ public final class Channels {
         return letters.count();
     }
 
+    /**
+     * Adds the ties of the channels in {@code partition}: a message that was received must have
+     * been sent, and one that was confirmed must have been received. Committed rows only.
+     */
+    public void tie(int partition, Ties ties) {
+        int own = ChannelAddress.of(partition, system);
+        peers.forEach(
+                peer -> {
+                    int other = peer.address();
+                    ties.has().put(new Ties.Counter("sent", own, other), peer.sent());
+                    ties.needs().put(new Ties.Counter("sent", other, own), peer.received());
+                    ties.has().put(new Ties.Counter("received", own, other), peer.received());
+                    ties.needs().put(new Ties.Counter("received", other, own), peer.confirmed());
+                });
+    }
+
     /** The receivers with unacknowledged messages. Committed rows only. */
     List<ChannelPeer> waiting() {
         List<ChannelPeer> waiting = new ArrayList<>();

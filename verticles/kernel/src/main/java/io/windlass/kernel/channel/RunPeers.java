@@ -63,6 +63,16 @@ public final class RunPeers {
                 });
     }
 
+    /** Adds the ties of the runs of {@code own}: a step that was taken must have been sent. */
+    public void tie(int own, Ties ties) {
+        peers.forEach(
+                peer -> {
+                    ties.has().put(new Ties.Counter("step", own, peer.partition()), peer.sent());
+                    ties.needs()
+                            .put(new Ties.Counter("step", peer.partition(), own), peer.received());
+                });
+    }
+
     /** Reads every peer. Committed rows only. */
     void forEach(Consumer<RunPeer> reader) {
         peers.forEach(reader);

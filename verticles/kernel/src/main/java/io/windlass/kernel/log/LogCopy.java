@@ -28,6 +28,7 @@ public final class LogCopy implements Closeable {
     private int term;
     private long timeNanos;
     private boolean bounded;
+    private long lastSequence = Long.MAX_VALUE;
 
     /**
      * The limits at which a copy stops.
@@ -68,6 +69,11 @@ public final class LogCopy implements Closeable {
         gate = new FrameGate(first.firstSequence());
     }
 
+    /** Ends the copy with the frame that has the event {@code sequence}, whatever the bounds. */
+    public void endWith(long sequence) {
+        lastSequence = sequence;
+    }
+
     /**
      * Continues copying up to {@code bounds}.
      *
@@ -97,6 +103,11 @@ public final class LogCopy implements Closeable {
     /** The sequence of the newest event copied, 0 if there is none. */
     public long sequence() {
         return gate.nextSequence() - 1;
+    }
+
+    /** The term of the newest frame copied. */
+    public int term() {
+        return term;
     }
 
     /** The newest time in the copied frames. */
@@ -144,7 +155,7 @@ public final class LogCopy implements Closeable {
         block.flip();
         int used = 0;
         Optional<LogFrameHeader> next = expectedAt(used);
-        while (next.isPresent() && bounds.admit(next.get())) {
+        while (next.isPresent() && bounds.admit(next.get()) && sequence() < lastSequence) {
             LogFrameHeader frame = next.get();
             gate.admits(frame);
             index = frame.index();

@@ -85,9 +85,13 @@ public final class LogFeed implements Closeable {
     /** The segment that has a frame, or the first one for index 0; empty if it has gone. */
     private Optional<Long> segmentOf(long frame) throws IOException {
         List<Long> segments = settings.segments(disk);
+        List<Long> plain = settings.plainSegments(disk);
         for (int i = segments.size() - 1; i >= 0; i--) {
             long first = segments.get(i);
-            if (first == 1 || (first <= frame && !settings.isBlank(disk, first))) {
+            // An archived segment is never blank, and may be in the object store.
+            if (first == 1
+                    || (first <= frame
+                            && !(plain.contains(first) && settings.isBlank(disk, first)))) {
                 return Optional.of(first);
             }
         }
@@ -102,11 +106,17 @@ public final class LogFeed implements Closeable {
         }
     }
 
-    /** Positions the feed after the frame {@code previous}. */
+    /**
+     * Positions the feed after the frame {@code previous}. A search that had to wait for the object
+     * store goes on where it was.
+     */
     private void seek(long previous) throws IOException {
-        close();
-        term = 0;
-        open(segmentOf(previous).orElse(1L));
+        long wanted = segmentOf(previous).orElse(1L);
+        if (file.isEmpty() || wanted != segment || index > previous) {
+            close();
+            term = 0;
+            open(wanted);
+        }
         while (index < previous) {
             fill();
             int used = take(previous);
@@ -121,11 +131,12 @@ public final class LogFeed implements Closeable {
         if (firstIndex == segment && file.isPresent() && offset == SegmentHeader.BYTES) {
             throw damage();
         }
+        DiskReader next = settings.open(disk, firstIndex);
         close();
         if (block.capacity() == 0) {
             block = room(bytesMax);
         }
-        file = Optional.of(settings.open(disk, firstIndex));
+        file = Optional.of(next);
         segment = firstIndex;
         offset = SegmentHeader.BYTES;
         index = firstIndex - 1;

@@ -5,6 +5,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.log.History;
 import io.windlass.kernel.log.LogReader;
+import io.windlass.kernel.log.StoreWaits;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.FrameLocation;
 import io.windlass.kernel.ports.PartitionPorts;
@@ -24,7 +25,8 @@ import java.util.function.IntPredicate;
  * history loop, with a reader separate from that of snapshots.
  *
  * <p>A disk error stops the partition, except during a {@link Finding.Trace}, whose reads a client
- * chose. Any other exception fails only the request.
+ * chose. Any other exception fails only the request. A read that needs the object store gives up
+ * the loop, and begins again when the bytes have come.
  */
 final class EventLookup {
     private final int partition;
@@ -35,6 +37,7 @@ final class EventLookup {
     private final KeptEvents kept;
     private final Consumer<Throwable> onError;
     private final PartitionObserver observer;
+    private final StoreWaits waits;
     private final History history = new History();
     private final RecentFrames.Collector recent = new RecentFrames.Collector();
 
@@ -60,6 +63,7 @@ final class EventLookup {
         EventCodec codec = new EventCodec(hosts.all());
         this.events = new EventReader(log, codec);
         this.kept = new KeptEvents(world.disk(), reader.settings(), codec);
+        this.waits = new StoreWaits(world.partitionLoop(), world.clock());
         this.onError = onError;
         this.observer = observer;
     }
@@ -167,7 +171,7 @@ final class EventLookup {
      * Reads the event with a committed sequence.
      *
      * @param otherwise called on the partition's loop if the event cannot be read, or the receiver
-     *     threw an exception; receives the refusal if the event has expired
+     *     threw an exception; receives the refusal if the event has expired or is out of reach
      */
     void read(long sequence, Receiver receiver, Consumer<Optional<Answer>> otherwise) {
         Optional<Answer> expired = expired(sequence);
@@ -178,7 +182,7 @@ final class EventLookup {
         read(
                 index -> events.read(index, sequence),
                 found -> receiver.found(found.event(), found.moment(partition)),
-                () -> otherwise.accept(expired(sequence)),
+                away -> otherwise.accept(away.or(() -> expired(sequence))),
                 problem -> fail(problem, sequence));
     }
 
@@ -190,7 +194,8 @@ final class EventLookup {
     }
 
     /**
-     * Reads the events from the committed {@code sequence} to the end of its frame.
+     * Reads the events from the committed {@code sequence} to the end of its frame, however long
+     * the object store is away.
      *
      * @param receiver receives at least one event, on the partition's loop
      * @param otherwise called on the partition's loop if the read or the receiver fails
@@ -199,7 +204,13 @@ final class EventLookup {
         read(
                 index -> events.readOn(index, sequence, Integer.MAX_VALUE, type -> false).events(),
                 receiver,
-                otherwise,
+                away -> {
+                    if (away.isPresent()) {
+                        waits.pause(() -> readOn(sequence, receiver, otherwise));
+                    } else {
+                        otherwise.run();
+                    }
+                },
                 problem -> fail(problem, sequence));
     }
 
@@ -208,14 +219,15 @@ final class EventLookup {
      *
      * @param newest the newest event that it may read
      * @param receiver receives the result, on the partition's loop
-     * @param otherwise called on failure; here a disk error fails only the request
+     * @param otherwise called on failure, with the refusal if there is one; here a disk error fails
+     *     only the request
      */
     <S> void trace(
             Hosted<S> hosted,
             Finding.Trace<S> trace,
             Moment newest,
             Consumer<Function<S, Finding<S>>> receiver,
-            Runnable otherwise) {
+            Consumer<Optional<Answer>> otherwise) {
         List<Consensus.Proposal> frames = recent.take();
         read(
                 index -> {
@@ -230,22 +242,23 @@ final class EventLookup {
     private <T> void read(
             Reading<T> reading,
             Consumer<T> receiver,
-            Runnable otherwise,
+            Consumer<Optional<Answer>> otherwise,
             Consumer<Throwable> onDiskError) {
+        Runnable failed = () -> otherwise.accept(Optional.empty());
+        Consumer<Consumer<Exception>> attempt =
+                waits.around(
+                        onFailure -> attempt(reading, receiver, failed, onFailure),
+                        refusal -> otherwise.accept(Optional.of(refusal)));
         Consumer<Exception> giveUp =
                 problem -> {
-                    otherwise.run();
+                    failed.run();
                     onDiskError.accept(problem);
                 };
-        Runnable again = () -> attempt(reading, receiver, otherwise, giveUp);
-        attempt(
-                reading,
-                receiver,
-                otherwise,
+        attempt.accept(
                 problem ->
                         damagedSegment(problem)
                                 .ifPresentOrElse(
-                                        segment -> repair(segment, again),
+                                        segment -> repair(segment, () -> attempt.accept(giveUp)),
                                         () -> giveUp.accept(problem)));
     }
 

@@ -2,6 +2,7 @@ package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.query.Finding;
@@ -175,13 +176,19 @@ final class Inquiries {
                                 take(logged.reader().read(state, event.get(), moment), newest);
                             }
                         },
-                        expired -> notRead(logged, expired, newest));
+                        refused -> notRead(logged, refused, newest));
             }
         }
 
-        private void notRead(Finding.Logged<S> logged, Optional<Answer> expired, Moment newest) {
+        private void notRead(Finding.Logged<S> logged, Optional<Answer> refused, Moment newest) {
             Optional<Answer> answer =
-                    expired.map(refusal -> logged.whenExpired().map(Supplier::get).orElse(refusal));
+                    refused.map(
+                            refusal ->
+                                    refusal instanceof Unavailable
+                                            ? refusal
+                                            : logged.whenExpired()
+                                                    .map(Supplier::get)
+                                                    .orElse(refusal));
             reply(answer.map(told -> Reply.at(told, newest)).orElseGet(Replies::internalError));
         }
 
@@ -217,7 +224,7 @@ final class Inquiries {
                             goOn();
                             take(found.apply(hosted.committed()), newest);
                         },
-                        () -> reply(Replies.internalError()));
+                        refused -> reply(refused.map(Reply::of).orElseGet(Replies::internalError)));
             }
         }
 

@@ -32,6 +32,10 @@ public final class LogReplay {
     private final boolean decides;
     private Moment newest;
 
+    private interface Beginning {
+        Optional<Loaded> load(Tables empty) throws IOException;
+    }
+
     /** Notified after each applied frame. */
     public interface Listener {
         /** The rows now include all events up to {@code newest}. */
@@ -58,6 +62,21 @@ public final class LogReplay {
             boolean decides,
             long skippedNanos)
             throws IOException {
+        this(
+                disk,
+                log,
+                features,
+                decides,
+                empty -> ReplayStart.load(disk, log, empty, skippedNanos));
+    }
+
+    private LogReplay(
+            ReadableDisk disk,
+            LogSettings log,
+            List<Feature<?>> features,
+            boolean decides,
+            Beginning beginning)
+            throws IOException {
         this.tables = FeatureStates.tables(features);
         this.hosts = new FeatureStates(features, tables);
         EventCodec codec = new EventCodec(hosts.all());
@@ -65,7 +84,7 @@ public final class LogReplay {
         this.redecision = new Redecision(log.partition(), codec, tables);
         this.end = CommitHint.look(disk, log.directory());
         this.decides = decides;
-        Optional<Loaded> loaded = ReplayStart.load(disk, log, tables, skippedNanos);
+        Optional<Loaded> loaded = beginning.load(tables);
         StartPoint from = loaded.map(Loaded::from).orElse(StartPoint.BEGINNING);
         long timeNanos = loaded.map(Loaded::timeNanos).orElse(0L);
         this.newest = new Moment(log.partition(), from.sequence(), timeNanos);
@@ -73,6 +92,18 @@ public final class LogReplay {
         if (!decides) {
             tables.ageing().keepNone();
         }
+    }
+
+    /** A replay of a whole log that begins with its newest snapshot up to a time, if any. */
+    public static LogReplay near(
+            ReadableDisk disk, LogSettings log, List<Feature<?>> features, long timeNanos)
+            throws IOException {
+        return new LogReplay(
+                disk,
+                log,
+                features,
+                false,
+                empty -> ReplayStart.loadNewest(disk, log, empty, timeNanos));
     }
 
     /** The index of the newest entry that had committed when the replay was made. */
@@ -121,6 +152,11 @@ public final class LogReplay {
             listener.reached(newest, tables.digest());
         }
         return true;
+    }
+
+    /** The rows of a feature. */
+    public <S> S committed(Feature<S> feature) {
+        return hosts.of(feature).committed();
     }
 
     /** Answers {@code question} from the rows; empty if it needs more than the rows. */

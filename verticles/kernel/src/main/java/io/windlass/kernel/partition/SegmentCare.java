@@ -8,6 +8,7 @@ import io.windlass.kernel.log.SealedSegment;
 import io.windlass.kernel.log.SegmentScan;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.PartitionPorts;
+import io.windlass.kernel.ports.StoredFileException;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Iterator;
@@ -126,6 +127,10 @@ final class SegmentCare {
             while (left.hasNext()) {
                 SealedSegment segment = left.next();
                 current = segment.first();
+                if (world.disk().isStored(segment.path(log))) {
+                    damaged.remove(current);
+                    continue;
+                }
                 if (!segment.isArchived() && !damaged.contains(current) && isOld(segment)) {
                     archive(segment);
                     return;
@@ -160,6 +165,8 @@ final class SegmentCare {
                 return archives;
             } catch (DamagedLogException inTheNextSegment) {
                 return false;
+            } catch (StoredFileException nextIsArchived) {
+                return true;
             }
         }
 

@@ -94,4 +94,17 @@ public interface Disk extends ReadableDisk {
     default boolean reclaim() throws IOException {
         return false;
     }
+
+    /**
+     * Whether a file has moved to the object store. A read of it never waits for the store: it
+     * begins a fetch and throws a {@link StoredFileException}.
+     */
+    default boolean isStored(String path) {
+        return false;
+    }
+
+    /** The same files for a reader that holds up nobody, and so waits for the object store. */
+    default Disk waiting() {
+        return this;
+    }
 }

@@ -90,7 +90,11 @@ public sealed interface Finding<S> {
     /** A search through the log. */
     @FunctionalInterface
     interface Trace<S> {
-        /** Reads events, and returns a function that builds the answer on the partition's loop. */
+        /**
+         * Reads events, and returns a function that builds the answer on the partition's loop. If a
+         * read of {@code log} throws, the call may be repeated: note no progress before the events
+         * that it stands for are safe.
+         */
         Function<S, Finding<S>> read(LoggedEvents<S> log);
     }
 

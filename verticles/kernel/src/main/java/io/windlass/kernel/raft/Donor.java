@@ -6,6 +6,7 @@ import io.windlass.kernel.log.LogFeed;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.PartitionPorts;
+import io.windlass.kernel.ports.StoredFileException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -79,6 +80,8 @@ record Donor(String self, PartitionPorts world, LogSettings log, LogFeed feed) {
     private byte[] frames(long first, long last) throws IOException {
         try {
             return first > last ? NOTHING : feed.behind(first - 1, last).bytes();
+        } catch (StoredFileException notYet) {
+            return NOTHING;
         } catch (IOException e) {
             feed.close();
             throw e;

@@ -7,6 +7,7 @@ import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.windlass.kernel.log.LogFeed;
 import io.windlass.kernel.log.LogFeed.Frames;
+import io.windlass.kernel.ports.StoredFileException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -145,7 +146,13 @@ final class Supply {
             return false;
         }
         long previous = head.previous();
-        Optional<Frames> frames = previous <= expired ? Optional.empty() : read(previous);
+        Optional<Frames> frames;
+        try {
+            frames = previous <= expired ? Optional.empty() : read(previous);
+        } catch (StoredFileException notYet) {
+            // Like a lost message: the library sends again.
+            return true;
+        }
         if (frames.isEmpty()) {
             Envelope gone = new Envelope(Envelope.Kind.EXPIRED, self, receiver);
             send(receiver, List.of(gone.open(Long.BYTES).u64(previous).toBytes()));
@@ -175,6 +182,8 @@ final class Supply {
         }
         try {
             return Optional.of(feed.behind(previous, tail.durableIndex()));
+        } catch (StoredFileException notYet) {
+            throw notYet;
         } catch (IOException e) {
             feed.close();
             if (feed.keeps(previous)) {

@@ -1,10 +1,12 @@
 package io.windlass.kernel.snapshot;
 
 import io.windlass.kernel.archive.Filters;
+import io.windlass.kernel.log.History;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.table.Tables;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** Finds the snapshot that a replay begins with. A node may be working on the same disk. */
@@ -21,15 +23,9 @@ public final class ReplayStart {
      */
     public static Optional<Loaded> load(
             ReadableDisk disk, LogSettings log, Tables tables, long untilNanos) throws IOException {
-        SnapshotFiles daily = new SnapshotFiles(disk, SnapshotFiles.daily(log));
-        for (long sequence : daily.sequences()) {
-            Manifest manifest = daily.manifest(sequence);
-            if (manifest.last().timeNanos() <= untilNanos) {
-                return Optional.of(load(daily, manifest, tables));
-            }
-        }
-        if (log.firstSegment(disk) == 1) {
-            return Optional.empty();
+        Optional<Loaded> daily = loadNewest(disk, SnapshotFiles.daily(log), tables, untilNanos);
+        if (daily.isPresent() || log.firstSegment(disk) == 1) {
+            return daily;
         }
         SnapshotFiles files = new SnapshotFiles(disk, log);
         long oldest =
@@ -37,6 +33,38 @@ public final class ReplayStart {
                         .min(Long::compare)
                         .orElseThrow(() -> new IOException(files.directory + " is empty"));
         return Optional.of(load(files, files.manifest(oldest), tables));
+    }
+
+    /** Fills empty tables with the newest snapshot beside a log up to a time, if there is one. */
+    public static Optional<Loaded> loadNewest(
+            ReadableDisk disk, LogSettings log, Tables tables, long untilNanos) throws IOException {
+        SnapshotFiles files = new SnapshotFiles(disk, log);
+        for (long sequence : files.sequences()) {
+            Manifest manifest = files.manifest(sequence);
+            if (manifest.last().timeNanos() <= untilNanos) {
+                return Optional.of(load(files, manifest, tables));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * The oldest segment that a restart reads, from whichever snapshot; 0 for all of them.
+     *
+     * @param oldestEntry the entry after which the replica reads its log
+     */
+    public static long restartSegment(ReadableDisk disk, LogSettings log, long oldestEntry)
+            throws IOException {
+        SnapshotFiles files = new SnapshotFiles(disk, log);
+        List<Long> sequences = files.sequences();
+        if (sequences.size() < 2) {
+            return 0;
+        }
+        return files.manifest(sequences.get(sequences.size() - 1)).segments().stream()
+                .mapToLong(History.Begin::segment)
+                .filter(segment -> segment <= oldestEntry + 1)
+                .max()
+                .orElse(0);
     }
 
     private static Loaded load(SnapshotFiles files, Manifest manifest, Tables tables)

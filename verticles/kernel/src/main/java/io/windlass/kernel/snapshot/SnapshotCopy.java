@@ -38,9 +38,14 @@ public final class SnapshotCopy {
      * @return what was copied, or empty if there was none; then the whole log is the state
      */
     public Optional<Loaded> copy() throws IOException {
+        return copyUpTo(Long.MAX_VALUE);
+    }
+
+    /** Like {@link #copy()}, for a snapshot without the events after {@code last}. */
+    public Optional<Loaded> copyUpTo(long last) throws IOException {
         List<Long> tried = List.of();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            List<Long> sequences = files.sequences();
+            List<Long> sequences = files.sequences().stream().filter(one -> one <= last).toList();
             if (sequences.equals(tried)) {
                 return Optional.empty();
             }

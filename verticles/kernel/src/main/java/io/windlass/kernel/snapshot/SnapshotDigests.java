@@ -23,4 +23,15 @@ public final class SnapshotDigests {
         }
         return digests;
     }
+
+    /** The paths of the parts of the daily snapshots that have a manifest. */
+    public static List<String> dailyParts(ReadableDisk disk, LogSettings log) throws IOException {
+        SnapshotFiles files = new SnapshotFiles(disk, SnapshotFiles.daily(log));
+        List<Long> complete = files.sequences();
+        return disk.list(files.directory).stream()
+                .filter(name -> name.endsWith(SnapshotFiles.PART))
+                .filter(name -> complete.contains(SnapshotFiles.sequence(name)))
+                .map(name -> files.directory + "/" + name)
+                .toList();
+    }
 }

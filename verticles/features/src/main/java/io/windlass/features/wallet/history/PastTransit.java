@@ -68,16 +68,12 @@ final class PastTransit {
      */
     Consumer<Wallets> read(LoggedEvents<Wallets> log, long sequence) {
         List<LoggedEvents.Logged<Wallets>> bookings = new ArrayList<>();
-        nextEvent = Math.max(nextEvent, sequence + 1);
-        long end = Math.min(lastEvent, nextEvent + EVENTS_MAX);
-        while (nextEvent <= end && bookings.size() < BOOKINGS_MAX) {
-            nextEvent =
-                    log.readOn(
-                            nextEvent,
-                            BOOKINGS_MAX,
-                            type -> !BOOKINGS.contains(type),
-                            bookings::add);
+        long next = Math.max(nextEvent, sequence + 1);
+        long end = Math.min(lastEvent, next + EVENTS_MAX);
+        while (next <= end && bookings.size() < BOOKINGS_MAX) {
+            next = log.readOn(next, BOOKINGS_MAX, type -> !BOOKINGS.contains(type), bookings::add);
         }
+        nextEvent = next;
         bookings.removeIf(logged -> logged.moment().sequence() > lastEvent);
         return state ->
                 bookings.forEach(
