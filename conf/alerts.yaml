@@ -180,6 +180,32 @@ groups:
           summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} cannot write snapshots"
           description: "Nothing is lost, but a start takes longer and longer. The log of the node says why."
 
+      - alert: WindlassBackupOverdue
+        expr: >-
+          max by (job) (windlass_backup_age_seconds)
+          > 1.5 * max by (job) (windlass_backup_interval_seconds) + 600
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "The newest backup is {{ $value | humanizeDuration }} old"
+          description: "The log of the node that leads partition 1 says why. windlass backup --list shows what there is."
+
+      - alert: WindlassBackupFails
+        expr: max by (job) (windlass_backup_failing) > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Scheduled backups fail, or old ones cannot be deleted"
+          description: "The log of the node that leads partition 1 says why."
+
+      - alert: WindlassArchiveWaits
+        expr: min_over_time(windlass_archive_waiting_files[1h]) > 0 and increase(windlass_archive_upload_failures_total[15m]) > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Archived files of {{ $labels.instance }} do not reach the object store"
+          description: "Nothing is lost, but they fill the disk. The log of the node says why."
+
       - alert: WindlassCertificateEndsSoon
         expr: windlass_certificate_end_timestamp_seconds - time() < 14 * 24 * 3600
         for: 5m

@@ -182,8 +182,23 @@ log:
   archive:
     days: auto         # the age at which segments of money are compressed into data.dir/archive; 0: at
                        # once; or never. auto: 7, but never in a data directory of an earlier version
+    store: ""          # s3://bucket/prefix: archived segments and daily snapshots move there; empty: they stay
+    cache: 1073741824  # bytes on the disk for what was read from there; at least 64 MiB
   scrub:
     hours: 24          # the interval of checksum scrubs, the first after a start; 0: disabled
+
+backup:
+  to: ""          # s3://bucket/prefix or a directory: the repository of scheduled backups; empty: none
+  minutes: 1440   # the time between two scheduled backups; 0: none are scheduled
+  keep: 7         # the number of this cluster's backups that stay after a scheduled one; 0: all
+
+s3:
+  endpoint: ""       # like https://s3.example.org; empty: AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL, or Amazon
+  region: ""         # empty: AWS_REGION, AWS_DEFAULT_REGION, or us-east-1
+  addressing: auto   # path or host: where a URL has the bucket. auto: path if there is an endpoint
+  key: ""            # the access key id; empty: AWS_ACCESS_KEY_ID, with its secret and token
+  secret: ""         # the secret access key
+  token: ""          # the session token of temporary credentials
 
 snapshot:
   bytes: 268435456   # a snapshot is written after this many bytes of events

@@ -15,7 +15,9 @@ import io.windlass.edge.node.hosting.Pinning;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.server.backup.NodeStorage;
 import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.meters.ProcessMeters;
@@ -56,6 +58,7 @@ final class Node {
     private final NodePorts ports;
     private final NodeMetrics metrics;
     private final NodeAccess access;
+    private final NodeStorage storage;
 
     /** The address of HTTP once it listens. */
     private volatile String address = "";
@@ -85,9 +88,10 @@ final class Node {
                 new LiveLocations(
                         config, vertx, engines, this::link, disk.root(), this::trailBytes);
         this.features = features(maker);
+        this.storage = new NodeStorage(config, disk, peers, this::leadsMoney);
         this.machine =
                 NodeResources.real(
-                        disk,
+                        storage.disk(),
                         config.loops().isPinned() ? Pinning.on() : Pinning.off(),
                         this::link,
                         HazelcastDirectory.start(config.peers().directory(), registry),
@@ -153,6 +157,7 @@ final class Node {
         NodeBudget budget =
                 new NodeBudget(config, disk.budget(), features, partitions, metrics::shortage);
         budget.register(registry);
+        storage.register(registry);
         NodeInfo info =
                 new NodeInfo(
                         config,
@@ -166,6 +171,7 @@ final class Node {
         return measureLoops()
                 .compose(done -> access.start())
                 .compose(done -> data.begin())
+                .compose(done -> storage.start(vertx))
                 .compose(done -> ports.deploy(info, access))
                 .onSuccess(port -> address = config.http().address(port))
                 .compose(
@@ -211,6 +217,12 @@ final class Node {
         return partitions == null || NodeBudget.hasDiskRoom(partitions);
     }
 
+    /** Whether it serves, and leads the first partition of money. */
+    private boolean leadsMoney() {
+        return partitions.isComplete()
+                && partitions.leader(GroupKind.MONEY).equals(Optional.of(config.peers().node()));
+    }
+
     private long trailBytes() {
         return hasDiskRoom() ? config.memory().pool(MemoryPart.COMMANDS).limit() / 4 : 0;
     }
@@ -242,6 +254,7 @@ final class Node {
     Future<Void> stop() {
         machine.directory().stop();
         engines.stop();
+        storage.stop();
         return peers.map(others -> partitions.handOver())
                 .orElse(Future.succeededFuture())
                 .compose(done -> ports.undeploy())

@@ -4,6 +4,7 @@ import io.windlass.server.admin.KeysVerbs;
 import io.windlass.server.admin.NewKey;
 import io.windlass.server.admin.StatusVerb;
 import io.windlass.server.backup.Backup;
+import io.windlass.server.backup.RestoreCommand;
 import io.windlass.server.cli.Terminal;
 import io.windlass.server.cli.VerbRunner;
 import io.windlass.server.demo.Demo;
@@ -52,6 +53,7 @@ import picocli.CommandLine.Spec;
             StatusVerb.class,
             KeysVerbs.class,
             Backup.class,
+            RestoreCommand.class,
             ReplayVerb.class,
             Import.class,
             Demo.class,

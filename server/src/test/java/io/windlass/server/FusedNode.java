@@ -116,6 +116,7 @@ public final class FusedNode implements AutoCloseable {
                 plan.ways(),
                 plan.access(),
                 plan.systems(),
-                plan.memory());
+                plan.memory(),
+                plan.store());
     }
 }

@@ -2,6 +2,8 @@ package io.windlass.server.backup;
 
 import io.windlass.edge.disk.FileSum;
 import io.windlass.edge.disk.NewDirectory.Written;
+import io.windlass.server.cli.ExitCode;
+import io.windlass.server.cli.VerbFailure;
 import io.windlass.server.progress.ProgressBar;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,10 +24,10 @@ import java.util.stream.Stream;
 record BackupCheck(Path directory, ProgressBar bar) {
     private static final int BLOCK_BYTES = 1 << 20;
 
-    /** Verifies the backup and returns a key=value summary. */
-    String run() throws BackupRefusal, IOException {
+    /** Verifies the backup and returns its manifest. */
+    BackupManifest run() throws IOException {
         if (!Files.isDirectory(directory)) {
-            throw new BackupRefusal(BackupRefusal.Code.REFUSED, directory + " is no directory");
+            throw new VerbFailure(ExitCode.USAGE, directory + " is no directory");
         }
         Path file = directory.resolve(BackupManifest.NAME);
         if (!Files.exists(file)) {
@@ -39,12 +41,10 @@ record BackupCheck(Path directory, ProgressBar bar) {
             done += expected.sum().bytes();
             bar.show("verify", done, manifest.bytes());
         }
-        return String.format(
-                "whole=true files=%d bytes=%d moment=%s positions=%s",
-                manifest.files().size(), manifest.bytes(), manifest.moment(), manifest.positions());
+        return manifest;
     }
 
-    private void refuseOthers(BackupManifest manifest) throws BackupRefusal, IOException {
+    private void refuseOthers(BackupManifest manifest) throws IOException {
         Set<String> expected = new TreeSet<>(Set.of(BackupManifest.NAME));
         manifest.files().forEach(file -> expected.add(file.path()));
         Set<String> found;
@@ -66,7 +66,7 @@ record BackupCheck(Path directory, ProgressBar bar) {
         }
     }
 
-    private void compare(Written expected) throws BackupRefusal, IOException {
+    private void compare(Written expected) throws IOException {
         FileSum.Value sum = sum(directory.resolve(expected.path()));
         if (sum.bytes() != expected.sum().bytes()) {
             throw notWhole(
@@ -92,8 +92,7 @@ record BackupCheck(Path directory, ProgressBar bar) {
         return sum.value();
     }
 
-    private BackupRefusal notWhole(String why) {
-        return new BackupRefusal(
-                BackupRefusal.Code.DAMAGED, directory + " is incomplete or corrupt: " + why);
+    private VerbFailure notWhole(String why) {
+        return new VerbFailure(ExitCode.UNSOUND, directory + " is incomplete or corrupt: " + why);
     }
 }

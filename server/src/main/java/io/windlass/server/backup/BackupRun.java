@@ -1,15 +1,16 @@
 package io.windlass.server.backup;
 
-import io.windlass.edge.disk.FileView;
 import io.windlass.edge.disk.NewDirectory;
+import io.windlass.edge.disk.NewDirectory.Written;
 import io.windlass.edge.locations.TrailCopy;
-import io.windlass.kernel.backup.CopiedPartition;
+import io.windlass.kernel.backup.BackupProgress;
 import io.windlass.kernel.backup.DirectoryCopy;
+import io.windlass.kernel.backup.EarlierCopy;
 import io.windlass.kernel.log.DamagedLogException;
-import io.windlass.kernel.log.LogSettings;
-import io.windlass.server.config.GroupCounts;
-import io.windlass.server.config.PartitionFiles;
-import io.windlass.server.progress.ProgressBar;
+import io.windlass.kernel.ports.CopyTarget;
+import io.windlass.server.cli.ExitCode;
+import io.windlass.server.cli.VerbFailure;
+import io.windlass.server.partitions.Restore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
@@ -17,71 +18,64 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/**
- * Makes one backup.
- *
- * @param data the data directory of a running node
- * @param target the directory to be made
- * @param bar shows the progress
- */
-record BackupRun(Path data, Path target, ProgressBar bar) {
+/** Makes one backup, in a directory or in a repository. */
+record BackupRun(BackupSource source, BackupProgress progress) {
+    /**
+     * A backup that is complete.
+     *
+     * @param id empty for a directory
+     * @param addedBytes the bytes that were written, after compression
+     */
+    record Made(String id, BackupManifest manifest, DirectoryCopy.Copied copied, long addedBytes) {}
 
-    /** Creates the backup and returns a key=value summary. */
-    String run() throws BackupRefusal, IOException {
-        long started = System.nanoTime();
-        FileView disk = new FileView(data);
-        List<LogSettings> logs = logs(disk);
-        try (NewDirectory directory = begin()) {
-            copyOwnFiles(disk, directory);
-            TrailCopy.copy(data, directory);
-            DirectoryCopy.Copied copied = new DirectoryCopy(disk, directory, this::show).copy(logs);
-            BackupManifest manifest =
-                    new BackupManifest(moment(copied), positions(copied), directory.written());
+    /** Makes the new directory {@code target}. */
+    Made to(Path target) throws IOException {
+        try (NewDirectory directory = begin(target)) {
+            DirectoryCopy.Copied copied = copy(directory, Optional.empty());
+            BackupManifest manifest = manifest(copied, directory.written());
             directory.append(BackupManifest.NAME, ByteBuffer.wrap(manifest.encode()));
             directory.publish();
-            double seconds = (System.nanoTime() - started) / 1e9;
-            return summary(copied, manifest, seconds);
-        } catch (DamagedLogException e) {
-            throw new BackupRefusal(BackupRefusal.Code.DAMAGED, e.getMessage());
+            return new Made("", manifest, copied, manifest.bytes());
         }
     }
 
-    private List<LogSettings> logs(FileView disk) throws BackupRefusal, IOException {
-        List<Integer> partitions;
+    /** Adds a backup to a repository, whose lease for writing the caller holds. */
+    Made to(Repository repository, Lease lease, Instant now) throws IOException {
+        ChunkWriter writer = new ChunkWriter(repository, lease);
+        DirectoryCopy.Copied copied = copy(writer, writer.earlier());
+        String id = Repository.newId(now);
+        BackupManifest manifest = writer.publish(id, cluster(), manifest(copied, writer.written()));
+        return new Made(id, manifest, copied, writer.addedBytes());
+    }
+
+    /** The id of the cluster whose data it copies. */
+    String cluster() throws IOException {
+        return Restore.cluster(source);
+    }
+
+    private DirectoryCopy.Copied copy(CopyTarget target, Optional<EarlierCopy> earlier)
+            throws IOException {
         try {
-            partitions = GroupCounts.partitions(disk);
-        } catch (IOException e) {
-            throw new BackupRefusal(BackupRefusal.Code.DAMAGED, e.getMessage());
+            copyOwnFiles(target);
+            TrailCopy.copy(source.root(), target);
+            source.copySamples(target);
+            return new DirectoryCopy(source, target, progress, source.holders(), earlier)
+                    .copy(source.holders().logs());
+        } catch (DamagedLogException e) {
+            throw new VerbFailure(ExitCode.UNSOUND, e.getMessage());
         }
-        if (partitions.isEmpty()) {
-            throw new BackupRefusal(
-                    BackupRefusal.Code.REFUSED, data + " is no data directory of a node");
-        }
-        if (!disk.isInUse()) {
-            throw new BackupRefusal(
-                    BackupRefusal.Code.REFUSED,
-                    "no node runs on "
-                            + data
-                            + ": while it is stopped, the directory itself can be copied (cp -a)");
-        }
-        return partitions.stream().map(PartitionFiles::log).toList();
     }
 
-    private NewDirectory begin() throws BackupRefusal, IOException {
-        if (target.toAbsolutePath().startsWith(data.toAbsolutePath())) {
-            throw new BackupRefusal(
-                    BackupRefusal.Code.REFUSED,
-                    target + " is inside of the data directory " + data);
-        }
+    private static NewDirectory begin(Path target) throws IOException {
         try {
             return NewDirectory.begin(target);
         } catch (FileAlreadyExistsException e) {
-            throw new BackupRefusal(
-                    BackupRefusal.Code.REFUSED,
+            throw new VerbFailure(
+                    ExitCode.USAGE,
                     e.getFile()
                             + " exists already"
                             + (Files.exists(target)
@@ -92,40 +86,18 @@ record BackupRun(Path data, Path target, ProgressBar bar) {
     }
 
     /** Copies the top-level files, which are small and always replaced atomically. */
-    private static void copyOwnFiles(FileView disk, NewDirectory directory) throws IOException {
-        for (String name : disk.list("")) {
-            Optional<byte[]> content = disk.read(name);
+    private void copyOwnFiles(CopyTarget target) throws IOException {
+        for (String name : source.list("")) {
+            Optional<byte[]> content = source.read(name);
             if (BackupManifest.isOfData(name) && content.isPresent()) {
-                directory.append(name, ByteBuffer.wrap(content.get()));
+                target.append(name, ByteBuffer.wrap(content.get()));
             }
         }
     }
 
-    private void show(int partition, long frames, long of) {
-        bar.show("partition " + partition, frames, of);
-    }
-
-    private static String moment(DirectoryCopy.Copied copied) {
-        return Instant.ofEpochSecond(0, copied.timeNanos()).toString();
-    }
-
-    private static String positions(DirectoryCopy.Copied copied) {
-        return copied.partitions().stream()
-                .map(part -> part.partition() + ":" + part.sequence())
-                .collect(Collectors.joining(","));
-    }
-
-    private static String summary(
-            DirectoryCopy.Copied copied, BackupManifest manifest, double seconds) {
-        return String.format(
-                Locale.ROOT,
-                "partitions=%d frames=%d bytes=%d seconds=%.3f snapshots=%d moment=%s positions=%s",
-                copied.partitions().size(),
-                copied.partitions().stream().mapToLong(CopiedPartition::frames).sum(),
-                manifest.bytes(),
-                seconds,
-                copied.partitions().stream().filter(part -> part.snapshot().isPresent()).count(),
-                manifest.moment(),
-                manifest.positions());
+    private static BackupManifest manifest(DirectoryCopy.Copied copied, List<Written> files) {
+        SortedMap<Integer, Long> sequences = new TreeMap<>();
+        copied.partitions().forEach(part -> sequences.put(part.partition(), part.sequence()));
+        return BackupManifest.of(copied.timeNanos(), sequences, files);
     }
 }

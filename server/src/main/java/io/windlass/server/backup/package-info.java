@@ -1,10 +1,17 @@
 /**
- * {@code windlass backup}: copies the data directory of a running node, and verifies such copies.
+ * {@code windlass backup} and {@code windlass restore}, and the backups that a node schedules.
  *
  * <pre>
- *   DIR/groups                 as in the data directory, at one point in time;
- *   DIR/partitions/1/...       io.windlass.kernel.backup explains how
- *   DIR/backup.manifest        written last: the moment, positions, size and sums of each file
+ *   BackupSource --BackupRun--&gt; either of these --RestoreRun--&gt; an empty data directory
+ *
+ *   a directory    groups, partitions/1/...
+ *                  backup.manifest          written last
+ *   a Repository   chunks/SHA-256           shared by all its backups
+ *                  backups/ID.manifest      written last
+ *                  locks/...                of those who write
  * </pre>
+ *
+ * <p>Both forms have the same files: those of a data directory at one point in time, as {@code
+ * io.windlass.kernel.backup} explains, with location histories and samples.
  */
 package io.windlass.server.backup;

@@ -1,5 +1,7 @@
 package io.windlass.server.cli;
 
+import io.windlass.edge.store.ObjectStores;
+import io.windlass.server.config.StorePlaces;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsReader;
@@ -29,6 +31,11 @@ public final class DataOptions {
     /** The settings that a node would have with these options and variables. */
     public Settings settings(Terminal terminal) {
         return SettingsReader.ofVerb(file, terminal.variables(), assignments);
+    }
+
+    /** The object stores of these settings, which are read only if a bucket is asked for. */
+    public ObjectStores stores(Terminal terminal) {
+        return new StorePlaces(() -> settings(terminal), terminal.variables());
     }
 
     /** The absolute data directory. */

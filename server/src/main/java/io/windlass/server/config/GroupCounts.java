@@ -14,7 +14,8 @@ import java.util.TreeSet;
  * changing it would route ids to different partitions.
  */
 public final class GroupCounts {
-    private static final String FILE = "groups";
+    /** The name of the file in a data directory. */
+    public static final String FILE = "groups";
 
     /** The first line of a new file: a comment, so that earlier versions still read the file. */
     private static final String RETENTION = "# retention by default\n";

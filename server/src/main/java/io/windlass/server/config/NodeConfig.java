@@ -42,6 +42,7 @@ import java.util.Optional;
  * @param access end users, the owner's rights and the way out
  * @param systems those that the node serves
  * @param memory the division of the heap
+ * @param store the object store of the archive, and scheduled backups
  */
 public record NodeConfig(
         PeerConfig peers,
@@ -63,7 +64,8 @@ public record NodeConfig(
         NotifierSettings ways,
         AccessConfig access,
         Systems systems,
-        MemoryBudget memory) {
+        MemoryBudget memory,
+        StoreConfig store) {
     private static final int INBOX_COMMANDS_MAX = 1 << 20;
     private static final int SNAPSHOT_INTERVAL = 10_000;
     private static final int IDS_SEALED_MAX = 1 << 26;
@@ -109,7 +111,8 @@ public record NodeConfig(
                 NotifierConfig.of(settings),
                 AccessConfig.of(settings, counts, http.isPrivate()),
                 systems,
-                memory);
+                memory,
+                StoreConfig.of(settings, System.getenv()));
     }
 
     private static Optional<RespSettings> resp(Settings settings, HttpSettings http) {

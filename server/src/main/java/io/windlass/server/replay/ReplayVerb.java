@@ -1,9 +1,11 @@
 package io.windlass.server.replay;
 
 import io.windlass.edge.disk.FileView;
+import io.windlass.edge.store.StoredView;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.LogReplay;
+import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.snapshot.SnapshotDigests;
 import io.windlass.server.cli.DataOptions;
 import io.windlass.server.cli.ExitCode;
@@ -13,6 +15,7 @@ import io.windlass.server.config.PartitionFiles;
 import io.windlass.server.progress.ProgressBar;
 import io.windlass.server.systems.ReplayedFeatures;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +34,7 @@ public final class ReplayVerb extends Subcommand {
     @Mixin private ReplayOptions options;
     @Mixin private DataOptions data;
 
-    private FileView disk;
+    private ReadableDisk disk;
     private ProgressBar bar;
     private boolean isDifferent;
     private long entries;
@@ -45,12 +48,13 @@ public final class ReplayVerb extends Subcommand {
         if (isJson() && options.to().isPresent()) {
             throw usage("--to writes CSV: leave out --json");
         }
-        disk = new FileView(data.directory(terminal()));
+        Path directory = data.directory(terminal());
+        disk = StoredView.waiting(new FileView(directory), data.stores(terminal()));
         bar = bar();
         SortedMap<Integer, List<Feature<?>>> partitions = ReplayedFeatures.of(disk);
         if (partitions.isEmpty()) {
             throw new IOException(
-                    disk.root() + " is no data directory of a node: name one with --data");
+                    directory + " is no data directory of a node: name one with --data");
         }
         if (options.verify()) {
             verify(partitions.keySet());

@@ -2,6 +2,7 @@ package io.windlass.server.replica;
 
 import io.windlass.kernel.archive.DamagedArchiveException;
 import io.windlass.kernel.log.DamagedLogException;
+import io.windlass.kernel.ports.StoredFileException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.regex.Pattern;
@@ -27,7 +28,10 @@ public record PartitionFailure(Throwable cause) {
      * partition can start again.
      */
     public boolean isOfDisk() {
-        return cause instanceof IOException && !isOutOfFiles() && !isOutOfSpace();
+        return cause instanceof IOException
+                && !(cause instanceof StoredFileException)
+                && !isOutOfFiles()
+                && !isOutOfSpace();
     }
 
     /** Whether a write found no free block, which resolves as data is deleted. */
@@ -57,6 +61,9 @@ public record PartitionFailure(Throwable cause) {
                     + " from the log";
         }
 
+        if (cause instanceof StoredFileException) {
+            return "it needs archived events, and " + cause.getMessage();
+        }
         if (isOutOfSpace()) {
             return "the disk is full: free disk space, and it continues by itself";
         }

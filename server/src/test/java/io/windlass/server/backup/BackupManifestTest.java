@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.edge.disk.FileSum;
 import io.windlass.edge.disk.NewDirectory.Written;
+import io.windlass.server.cli.ExitCode;
+import io.windlass.server.cli.VerbFailure;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -22,7 +24,7 @@ class BackupManifestTest {
                             new Written("partitions/1/replica", sumOf("abc"))));
 
     @Test
-    void itIsReadAsItWasWritten() throws BackupRefusal {
+    void itIsReadAsItWasWritten() throws VerbFailure {
         assertEquals(MANIFEST, BackupManifest.decode(MANIFEST.encode()));
         assertEquals(11, MANIFEST.bytes());
     }
@@ -42,9 +44,9 @@ class BackupManifestTest {
         for (int at = 0; at < content.length - 1; at++) {
             byte[] changed = content.clone();
             changed[at] ^= 1;
-            BackupRefusal refused =
-                    assertThrows(BackupRefusal.class, () -> BackupManifest.decode(changed));
-            assertEquals(BackupRefusal.Code.DAMAGED, refused.code(), "at " + at);
+            VerbFailure refused =
+                    assertThrows(VerbFailure.class, () -> BackupManifest.decode(changed));
+            assertEquals(ExitCode.UNSOUND, refused.code(), "at " + at);
         }
     }
 
@@ -53,15 +55,14 @@ class BackupManifestTest {
         String text = new String(MANIFEST.encode(), StandardCharsets.US_ASCII);
         for (int length = 0; length < text.length() - 1; length++) {
             byte[] cut = text.substring(0, length).getBytes(StandardCharsets.US_ASCII);
-            assertThrows(BackupRefusal.class, () -> BackupManifest.decode(cut), "cut at " + length);
+            assertThrows(VerbFailure.class, () -> BackupManifest.decode(cut), "cut at " + length);
         }
     }
 
     @Test
     void aLaterFormatIsNamedSo() {
         byte[] later = "windlass-backup 2\nend 00000000\n".getBytes(StandardCharsets.US_ASCII);
-        BackupRefusal refused =
-                assertThrows(BackupRefusal.class, () -> BackupManifest.decode(later));
+        VerbFailure refused = assertThrows(VerbFailure.class, () -> BackupManifest.decode(later));
         assertTrue(refused.getMessage().contains("format is unknown"), refused.getMessage());
     }
 

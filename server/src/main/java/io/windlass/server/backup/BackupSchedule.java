@@ -1,0 +1,191 @@
+package io.windlass.server.backup;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.windlass.edge.store.ObjectStores;
+import io.windlass.server.config.StoreConfig;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the scheduled backups of a cluster while this node is in charge of them. The repository
+ * tells when the last one was made, so neither a restart nor a new leader adds or skips one. One
+ * thread calls {@link #look}; any thread reads the meters.
+ */
+final class BackupSchedule {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
+    private static final long FIRST_RETRY_MILLIS = 15_000;
+    private static final long LAST_RETRY_MILLIS = 900_000;
+
+    private final Optional<StoreConfig.Schedule> schedule;
+    private final ObjectStores stores;
+    private final Sources sources;
+    private final BooleanSupplier isInCharge;
+    private final LongSupplier clock;
+
+    /** The times below are in milliseconds since 1970, and 0 where there is none. */
+    private volatile long inChargeSince;
+
+    private volatile long newest;
+    private final AtomicLong failuresInARow = new AtomicLong();
+    private final AtomicLong failures = new AtomicLong();
+    private final AtomicLong addedBytes = new AtomicLong();
+    private volatile double seconds;
+    private long nextLook;
+
+    /** Finds the files of the cluster anew. */
+    @FunctionalInterface
+    interface Sources {
+        BackupSource open() throws IOException;
+    }
+
+    BackupSchedule(
+            Optional<StoreConfig.Schedule> schedule,
+            ObjectStores stores,
+            Sources sources,
+            BooleanSupplier isInCharge,
+            LongSupplier clock) {
+        this.schedule = schedule;
+        this.stores = stores;
+        this.sources = sources;
+        this.isInCharge = isInCharge;
+        this.clock = clock;
+    }
+
+    void register(MeterRegistry registry) {
+        gauge(
+                registry,
+                "interval.seconds",
+                "The time between two scheduled backups; 0 if there are none",
+                () -> schedule.map(one -> one.interval().toSeconds()).orElse(0L));
+        gauge(
+                registry,
+                "age.seconds",
+                "The age of the newest backup, or the time"
+                        + " without any; 0 on a node that is not in charge",
+                () ->
+                        inChargeSince == 0
+                                ? 0
+                                : (clock.getAsLong() - (newest == 0 ? inChargeSince : newest))
+                                        / 1e3);
+        gauge(
+                registry,
+                "failing",
+                "The scheduled backups that have failed in a row on this node",
+                failuresInARow::get);
+        gauge(
+                registry,
+                "duration.seconds",
+                "The time that this node's last backup took",
+                () -> seconds);
+        FunctionCounter.builder("windlass.backup.failures", failures, AtomicLong::get)
+                .description("Scheduled backups that have failed")
+                .register(registry);
+        FunctionCounter.builder("windlass.backup.added.bytes", addedBytes, AtomicLong::get)
+                .description("The bytes that scheduled backups have written")
+                .register(registry);
+    }
+
+    private static void gauge(
+            MeterRegistry registry, String name, String help, Supplier<Number> value) {
+        Gauge.builder("windlass.backup." + name, value).description(help).register(registry);
+    }
+
+    /** Makes a backup if one is due, and returns when that has ended. */
+    void look() {
+        long now = clock.getAsLong();
+        if (schedule.isEmpty() || !isInCharge.getAsBoolean()) {
+            inChargeSince = 0;
+            newest = 0;
+            failuresInARow.set(0);
+            nextLook = 0;
+            return;
+        }
+        inChargeSince = inChargeSince == 0 ? now : inChargeSince;
+        if (now < nextLook) {
+            return;
+        }
+        try {
+            nextLook = makeIfDue(schedule.get(), now);
+        } catch (IOException | RuntimeException e) {
+            long pause =
+                    Math.min(
+                            LAST_RETRY_MILLIS,
+                            FIRST_RETRY_MILLIS << Math.min(failuresInARow.get(), 10));
+            nextLook = clock.getAsLong() + pause;
+            failed(
+                    "the scheduled backup has failed, and is tried again in "
+                            + pause / 1_000
+                            + " s",
+                    e);
+        }
+    }
+
+    /** Returns the time of the next look. */
+    private long makeIfDue(StoreConfig.Schedule plan, long now) throws IOException {
+        Repository repository = new Repository(stores.at(plan.place()));
+        BackupRun run = new BackupRun(sources.open(), (partition, frames, of) -> {});
+        String cluster = run.cluster();
+        long interval = plan.interval().toMillis();
+        // A backup that a wrong clock has dated far ahead must not hold up all others.
+        newest =
+                repository
+                        .newest(
+                                one ->
+                                        one.cluster().equals(cluster)
+                                                && one.time().toEpochMilli() < now + interval)
+                        .map(one -> one.time().toEpochMilli())
+                        .orElse(0L);
+        if (now < newest + interval) {
+            failuresInARow.set(0);
+            return newest + interval;
+        }
+        // The last leader may still be at it.
+        Optional<Lease> taken =
+                Lease.take(
+                        repository.store(),
+                        Lease.Work.BACKUP,
+                        EnumSet.allOf(Lease.Work.class),
+                        clock);
+        if (taken.isEmpty()) {
+            return now + FIRST_RETRY_MILLIS;
+        }
+        BackupRun.Made made;
+        try (Lease lease = taken.get()) {
+            made = run.to(repository, lease, Instant.ofEpochMilli(now));
+        }
+        newest = now;
+        failuresInARow.set(0);
+        addedBytes.addAndGet(made.addedBytes());
+        seconds = (clock.getAsLong() - now) / 1e3;
+        LOG.info("backup {} is in {}: {} new bytes", made.id(), plan.place(), made.addedBytes());
+        prune(repository, made.id(), plan.keep());
+        return now + interval;
+    }
+
+    private void prune(Repository repository, String madeId, int keep) {
+        try {
+            if (keep > 0) {
+                repository.prune(madeId, keep);
+            }
+            repository.sweep(clock);
+        } catch (IOException e) {
+            failed("old backups could not be deleted", e);
+        }
+    }
+
+    private void failed(String what, Exception why) {
+        failures.incrementAndGet();
+        failuresInARow.incrementAndGet();
+        LOG.error("{}: {}", what, Backup.words(why));
+    }
+}

@@ -1,0 +1,146 @@
+package io.windlass.server.backup;
+
+import io.windlass.edge.disk.FileView;
+import io.windlass.edge.files.FileCalls;
+import io.windlass.edge.files.RemoteDisk;
+import io.windlass.edge.store.ObjectStores;
+import io.windlass.edge.store.StoredView;
+import io.windlass.kernel.ports.CopyTarget;
+import io.windlass.kernel.ports.DiskReader;
+import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.metrics.SampleCopy;
+import io.windlass.server.cli.ExitCode;
+import io.windlass.server.cli.VerbFailure;
+import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.GroupKind;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The files of a running cluster as one data directory. Each partition is read from a node that
+ * holds it, the local one if that is up to date. Confined to one thread.
+ */
+final class BackupSource implements ReadableDisk {
+    private static final Pattern OF_PARTITION =
+            Pattern.compile("(?:archive/)?partitions/([0-9]+)(?:/.*)?");
+
+    private final FileView files;
+    private final ReadableDisk local;
+    private final List<RemoteDisk> others = new ArrayList<>();
+    private final List<String> silent = new ArrayList<>();
+    private final Holders holders;
+    private byte[] groups = {};
+
+    private BackupSource(FileView files, ObjectStores stores) {
+        this.files = files;
+        this.local = StoredView.waiting(files, stores);
+        this.holders = new Holders(local, others, silent);
+    }
+
+    /**
+     * Finds the holders of all partitions.
+     *
+     * @param peers empty for a node without any
+     */
+    static BackupSource of(FileView files, ObjectStores stores, Optional<FileCalls> peers)
+            throws IOException {
+        BackupSource source = new BackupSource(files, stores);
+        if (peers.isPresent()) {
+            source.greet(peers.get());
+        }
+        source.readGroups();
+        for (int partition : partitions(source)) {
+            source.holders.choose(partition);
+        }
+        return source;
+    }
+
+    /** The partitions that a data directory names. */
+    static List<Integer> partitions(ReadableDisk disk) throws VerbFailure {
+        try {
+            return GroupCounts.partitions(disk);
+        } catch (IOException e) {
+            throw new VerbFailure(ExitCode.UNSOUND, e.getMessage());
+        }
+    }
+
+    Path root() {
+        return files.root();
+    }
+
+    Holders holders() {
+        return holders;
+    }
+
+    /** The other nodes that did not answer. */
+    List<String> silent() {
+        return silent;
+    }
+
+    /** Copies the samples of all tenants, from the holder of the group of metrics. */
+    void copySamples(CopyTarget target) throws IOException {
+        ReadableDisk holder = holders.of(GroupKind.METRICS);
+        for (String tenant :
+                holder instanceof RemoteDisk remote
+                        ? remote.directories(SampleCopy.DIRECTORY)
+                        : files.directories(SampleCopy.DIRECTORY)) {
+            SampleCopy.copy(holder, tenant, target);
+        }
+    }
+
+    @Override
+    public List<String> list(String directory) throws IOException {
+        return diskOf(directory).list(directory);
+    }
+
+    @Override
+    public Optional<byte[]> read(String path) throws IOException {
+        return path.equals(GroupCounts.FILE) ? Optional.of(groups) : diskOf(path).read(path);
+    }
+
+    @Override
+    public DiskReader reader(String path) throws IOException {
+        return diskOf(path).reader(path);
+    }
+
+    private ReadableDisk diskOf(String path) {
+        Matcher partition = OF_PARTITION.matcher(path);
+        return partition.matches() ? holders.of(Integer.parseInt(partition.group(1))) : local;
+    }
+
+    private void greet(FileCalls peers) throws IOException {
+        for (String node : peers.nodes()) {
+            RemoteDisk other = new RemoteDisk(peers, node);
+            if (other.answers()) {
+                others.add(other);
+            } else {
+                silent.add(node);
+            }
+        }
+    }
+
+    /** Another node may have founded a group that this one has not heard of. */
+    private void readGroups() throws IOException {
+        StringBuilder all = new StringBuilder(groupsOf(local));
+        for (RemoteDisk other : others) {
+            for (String line :
+                    groupsOf(other).lines().filter(one -> one.matches("\\w+=.*")).toList()) {
+                String name = line.substring(0, line.indexOf('=') + 1);
+                if (all.toString().lines().noneMatch(known -> known.startsWith(name))) {
+                    all.append(line).append('\n');
+                }
+            }
+        }
+        groups = all.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String groupsOf(ReadableDisk disk) throws IOException {
+        return new String(disk.read(GroupCounts.FILE).orElse(new byte[0]), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,113 @@
+package io.windlass.server.backup;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.windlass.edge.cluster.PeerLink;
+import io.windlass.edge.cluster.PeerNetwork;
+import io.windlass.edge.disk.FileDisk;
+import io.windlass.edge.disk.FileView;
+import io.windlass.edge.files.FileRelay;
+import io.windlass.edge.files.PeerFiles;
+import io.windlass.edge.store.Daemons;
+import io.windlass.edge.store.StoredDisk;
+import io.windlass.kernel.ports.Disk;
+import io.windlass.server.config.NodeConfig;
+import io.windlass.server.config.StoreConfig;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The parts of a node that copy its data elsewhere: the archive's object store, scheduled backups,
+ * and the files that the backups of other nodes read. Each has a thread of its own.
+ */
+public final class NodeStorage {
+    private static final long LOOK_SECONDS = 1;
+    private static final long OFFLOAD_SECONDS = 5;
+
+    private final NodeConfig config;
+    private final FileView files;
+    private final StoredDisk disk;
+    private final Optional<PeerFiles> peers;
+    private final ArchiveMover mover;
+    private final BackupSchedule schedule;
+    private final ScheduledExecutorService threads =
+            Executors.newScheduledThreadPool(2, Daemons.named("storage"));
+
+    /**
+     * @param isInCharge whether this node makes the cluster's scheduled backups now; any thread
+     */
+    public NodeStorage(
+            NodeConfig config,
+            FileDisk local,
+            Optional<PeerNetwork> network,
+            BooleanSupplier isInCharge) {
+        StoreConfig store = config.store();
+        this.config = config;
+        this.files = new FileView(local.root().toAbsolutePath().normalize());
+        try {
+            FileRelay.withdraw(files.root());
+            this.disk = new StoredDisk(local, store.stores(), store.cacheBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        this.peers =
+                network.map(
+                        others ->
+                                new PeerFiles(
+                                        others.link(PeerLink.FILES.number()),
+                                        () -> List.copyOf(others.data().keySet()),
+                                        files,
+                                        disk.waiting()));
+        this.mover = new ArchiveMover(config, disk);
+        this.schedule =
+                new BackupSchedule(
+                        store.schedule(),
+                        store.stores(),
+                        () -> BackupSource.of(files, store.stores(), peers.map(calls -> calls)),
+                        isInCharge,
+                        System::currentTimeMillis);
+    }
+
+    /** The data directory as partitions use it. */
+    public Disk disk() {
+        return disk;
+    }
+
+    public void register(MeterRegistry registry) {
+        schedule.register(registry);
+        mover.register(registry);
+    }
+
+    /** Starts without waiting for a store. A backup needs no majority, so this comes early. */
+    public Future<Void> start(Vertx vertx) {
+        if (config.store().schedule().isPresent()) {
+            repeat(schedule::look, LOOK_SECONDS);
+        }
+        if (config.store().archive().isPresent()) {
+            repeat(() -> mover.move(threads::isShutdown), OFFLOAD_SECONDS);
+        }
+        if (peers.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        peers.get().start();
+        return FileRelay.start(vertx, peers.get(), files.root());
+    }
+
+    /** Ends all work where it is; a backup or an upload that is cut off leaves nothing in use. */
+    public void stop() {
+        threads.shutdownNow();
+        peers.ifPresent(PeerFiles::stop);
+        disk.stop();
+    }
+
+    private void repeat(Runnable work, long seconds) {
+        var unused = threads.scheduleWithFixedDelay(work, seconds, seconds, TimeUnit.SECONDS);
+    }
+}

@@ -1,0 +1,171 @@
+package io.windlass.server.backup;
+
+import io.vertx.core.json.JsonObject;
+import io.windlass.edge.disk.FileView;
+import io.windlass.edge.disk.NewDirectory;
+import io.windlass.edge.store.DamagedObjectException;
+import io.windlass.kernel.log.DamagedLogException;
+import io.windlass.server.cli.DataOptions;
+import io.windlass.server.cli.ExitCode;
+import io.windlass.server.cli.Subcommand;
+import io.windlass.server.cli.VerbFailure;
+import io.windlass.server.config.StorePlaces;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code windlass restore}: chooses a backup, and brings it into an empty data directory. */
+@Command(
+        name = "restore",
+        description = {
+            "Brings a backup into an empty data directory.",
+            "For a cluster, restore one node, and start all others with empty directories."
+        })
+public final class RestoreCommand extends Subcommand {
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "PLACE",
+            description =
+                    "the directory of a backup, or a repository: a directory or s3://bucket/prefix")
+    private String from;
+
+    @Option(
+            names = "--id",
+            paramLabel = "ID",
+            description =
+                    "the backup of a repository; by default the newest, or the first after --time")
+    private Optional<String> id = Optional.empty();
+
+    @Option(
+            names = "--time",
+            paramLabel = "TIME",
+            description =
+                    "wallet, payments, hotels, keys and webhooks"
+                            + " as of a time like 2026-11-22T09:00:00Z")
+    private Optional<String> time = Optional.empty();
+
+    @Mixin private DataOptions data;
+
+    @Override
+    protected void run() throws IOException {
+        String place = StorePlaces.normal("--from", from);
+        Optional<Instant> until =
+                time.isPresent() ? Optional.of(parse(time.get())) : Optional.empty();
+        Path directory = data.directory(terminal());
+        if (!StorePlaces.isBucket(place) && directory.startsWith(place)) {
+            throw usage(directory + " is inside of the backup " + place);
+        }
+        try (NewDirectory target = begin(directory)) {
+            print(
+                    Repository.isAt(place)
+                            ? fromRepository(
+                                    new Repository(data.stores(terminal()).at(place)),
+                                    until,
+                                    target)
+                            : fromDirectory(Path.of(place), until, target));
+        } catch (DamagedObjectException | DamagedLogException damage) {
+            throw new VerbFailure(
+                    ExitCode.UNSOUND,
+                    "the backup is damaged, nothing was restored: " + damage.getMessage());
+        }
+    }
+
+    private static Instant parse(String text) throws VerbFailure {
+        try {
+            return OffsetDateTime.parse(text.replace(' ', 'T')).toInstant();
+        } catch (DateTimeException wrong) {
+            throw usage("--time has a date, a time and a zone, like 2026-11-22T09:00:00Z");
+        }
+    }
+
+    private static NewDirectory begin(Path directory) throws IOException {
+        try {
+            return NewDirectory.fill(directory);
+        } catch (FileAlreadyExistsException e) {
+            throw usage(
+                    e.getFile()
+                            + " exists, and nothing is overwritten:"
+                            + " name an empty directory with --data");
+        }
+    }
+
+    private JsonObject fromDirectory(Path place, Optional<Instant> until, NewDirectory target)
+            throws IOException {
+        if (id.isPresent()) {
+            throw usage(place + " is no repository of backups, so --id does not apply");
+        }
+        BackupManifest manifest = new BackupCheck(place, bar()).run();
+        refuseIfAfter(until, Instant.parse(manifest.moment()));
+        return new RestoreRun(manifest, new FileView(place), bar()).into(target, until);
+    }
+
+    private JsonObject fromRepository(
+            Repository repository, Optional<Instant> until, NewDirectory target)
+            throws IOException {
+        StoredBackup backup =
+                repository.open(id.isPresent() ? id.get() : choose(repository, until));
+        refuseIfAfter(until, end(backup));
+        return new RestoreRun(backup.manifest(), backup, bar())
+                .into(target, until)
+                .put("id", backup.id());
+    }
+
+    /** A restored cluster has another history than its origin, so only the user can choose. */
+    private static String choose(Repository repository, Optional<Instant> until)
+            throws IOException {
+        String place = repository.store().place();
+        List<String> ids = repository.ids();
+        if (ids.isEmpty()) {
+            throw usage(place + " has no complete backup");
+        }
+        String chosen = ids.get(0);
+        Set<String> clusters = new HashSet<>();
+        for (String one : ids) {
+            StoredBackup backup;
+            try {
+                backup = repository.open(one);
+            } catch (VerbFailure damage) {
+                throw new VerbFailure(
+                        damage.code(), damage.getMessage() + "; name another one with --id");
+            }
+            clusters.add(backup.cluster());
+            if (until.isPresent() && !end(backup).isBefore(until.get())) {
+                chosen = one;
+            }
+        }
+        if (clusters.size() > 1) {
+            throw usage(
+                    place
+                            + " has backups of "
+                            + clusters.size()
+                            + " clusters: name one with --id, from windlass backup --list");
+        }
+        return chosen;
+    }
+
+    /** The time up to which a backup has all events. */
+    private static Instant end(StoredBackup backup) {
+        return Collections.max(List.of(backup.time(), Instant.parse(backup.manifest().moment())));
+    }
+
+    private static void refuseIfAfter(Optional<Instant> until, Instant end) throws VerbFailure {
+        if (until.isPresent() && until.get().isAfter(end)) {
+            throw usage(
+                    "the backup ends at "
+                            + end
+                            + ", before --time: leave that out to get all of it");
+        }
+    }
+}
