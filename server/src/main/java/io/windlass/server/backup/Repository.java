@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -49,9 +48,7 @@ record Repository(ObjectStore store) {
 
     /** An id for a backup that begins now. Ids sort by their times. */
     static String newId(Instant now) {
-        return TIME.format(now)
-                + "-"
-                + HexFormat.of().toHexDigits((short) ThreadLocalRandom.current().nextInt());
+        return TIME.format(now) + "-" + UUID.randomUUID().toString().substring(0, 4);
     }
 
     static Instant timeOf(String id) {
