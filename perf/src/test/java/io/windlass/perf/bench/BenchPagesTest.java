@@ -14,6 +14,7 @@ class BenchPagesTest {
     private static final Set<String> SCRIPTS =
             Set.of(
                     "last-room",
+                    "placement",
                     "leaderboard",
                     "report",
                     "two-stores",

@@ -9,16 +9,13 @@ import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.partition.Headroom;
 import io.windlass.kernel.placement.ClusterView;
-import io.windlass.kernel.raft.ReplicaFiles;
 import io.windlass.kernel.raft.ReplicaPlacement;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
-import io.windlass.server.config.PartitionFiles;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.replica.HostedPartition;
 import io.windlass.server.replica.NodePartition;
-import io.windlass.server.replica.PartitionFailure;
 import io.windlass.server.replica.ReplicaStatus;
 import io.windlass.server.replica.Restarts;
 import java.time.Duration;
@@ -189,7 +186,10 @@ public final class NodePartitions {
     private Future<Void> deploy(PartitionGroup group) {
         List<NodePartition> own =
                 maker.of(group).stream()
-                        .map(verticle -> new NodePartition(context, verticle))
+                        .map(
+                                verticle ->
+                                        new NodePartition(
+                                                context, verticle, maker.machine().directory()))
                         .toList();
         Future<String> deployed = Future.succeededFuture();
         for (NodePartition partition : own) {
@@ -227,11 +227,16 @@ public final class NodePartitions {
                         seat,
                         cluster().placement().share(config.peers().node(), group.numbers()));
         replica.watch().whenBack(() -> align(group));
-partition.start(replica, () -> openings.forEach(OpenGroup::look)).onSuccess(moved -> placement.delete(number)).onFailure(problem -> failed(number, problem));
- }
+        partition
+                .start(replica, () -> openings.forEach(OpenGroup::look))
+                .onSuccess(moved -> placement.delete(number))
+                .onFailure(problem -> failed(number, problem));
+    }
 
- private void failed(int number, Throwable problem) {
-  if (!isStopping) { placement.failed(number, problem); }
+    private void failed(int number, Throwable problem) {
+        if (!isStopping) {
+            placement.failed(number, problem);
+        }
     }
 
     /** Takes the newest view, which may have groups that another node has created. */

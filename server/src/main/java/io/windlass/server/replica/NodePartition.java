@@ -3,6 +3,7 @@ package io.windlass.server.replica;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.windlass.edge.node.hosting.Directory;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.placement.Assignment;
 import io.windlass.kernel.placement.ClusterView;
@@ -20,6 +21,7 @@ public final class NodePartition {
 
     private final Context context;
     private final PartitionVerticle verticle;
+    private final Directory directory;
     private final String node;
     private final int number;
     private volatile Optional<HostedPartition> replica = Optional.empty();
@@ -31,7 +33,8 @@ public final class NodePartition {
     /**
      * @param context the loop of the node's partitions
      */
-    public NodePartition(Context context, PartitionVerticle verticle) {
+    public NodePartition(Context context, PartitionVerticle verticle, Directory directory) {
+        this.directory = directory;
         this.context = context;
         this.verticle = verticle;
         this.node = verticle.settings().raft().node();
@@ -56,7 +59,20 @@ public final class NodePartition {
     public void follow(ClusterView now) {
         view = now;
         if (now.isPlaced()) {
-            verticle.replicas(now.replicas(number));
+            long version = now.placement().version();
+            if (now.leader(number).equals(Optional.of(node))) {
+                now.placement()
+                        .of(number)
+                        .ifPresent(
+                                place ->
+                                        directory.announce(
+                                                number, now.term(number), version, place.nodes()));
+            }
+            verticle.replicas(
+                    directory
+                            .replicas(number, version)
+                            .filter(any -> now.leader(number).isEmpty())
+                            .orElse(now.replicas(number)));
             verticle.leadership()
                     .reported(now.leader(number).filter(leader -> !leader.equals(node)));
         }

@@ -80,20 +80,28 @@ final class Campaign implements AutoCloseable {
      * @param onAccident receives a description of each fault and the nodes that it hits
      */
     void run(Plan plan, Consumer<String> onAccident) throws IOException {
+        run(load -> befall(plan, load, onAccident));
+    }
+
+    /** Like {@link #run(Plan, Consumer)}, with the steps of a {@link Growth} as the accidents. */
+    void grow(Consumer<String> onStep) throws IOException {
+        cluster.set("WINDLASS_CLUSTER_RELAY", "");
+        cluster.set("WINDLASS_PEERS_REPLICAS", "3");
+        run(load -> new Growth(cluster, random, availability, onStep).run());
+    }
+
+    /** The troubles under load. */
+    private interface Troubles {
+        void happen(Load load) throws IOException;
+    }
+
+    private void run(Troubles troubles) throws IOException {
         cluster.run("start");
         orders.open(cluster.client(1));
         try (Load load = new Load(availability);
                 RudeClient rude = new RudeClient(doors(), random.nextLong())) {
             begin(load);
-            long end = System.nanoTime() + plan.length().toNanos();
-            long next = System.nanoTime() + plan.period().toNanos();
-            for (int i = 0; i < plan.accidents() && next < end && load.isRunning(); i++) {
-                LockSupport.parkNanos(next - System.nanoTime());
-                next = System.nanoTime() + plan.period().toNanos();
-                befall(accidents.draw(random, plan.kinds()), plan.period(), onAccident);
-                next = Math.max(next, System.nanoTime());
-            }
-            LockSupport.parkNanos(Math.min(next, end) - System.nanoTime());
+            troubles.happen(load);
             load.stop();
             rudeActs = rude.acts();
         }
@@ -211,6 +219,18 @@ final class Campaign implements AutoCloseable {
             options = options.withNode("127.0.0.1", ports.get((turn + i) % ports.size()));
         }
         return options.withWaitBudget(PATIENCE);
+    }
+
+    private void befall(Plan plan, Load load, Consumer<String> onAccident) throws IOException {
+        long end = System.nanoTime() + plan.length().toNanos();
+        long next = System.nanoTime() + plan.period().toNanos();
+        for (int i = 0; i < plan.accidents() && next < end && load.isRunning(); i++) {
+            LockSupport.parkNanos(next - System.nanoTime());
+            next = System.nanoTime() + plan.period().toNanos();
+            befall(accidents.draw(random, plan.kinds()), plan.period(), onAccident);
+            next = Math.max(next, System.nanoTime());
+        }
+        LockSupport.parkNanos(Math.min(next, end) - System.nanoTime());
     }
 
     private void befall(String name, Duration longest, Consumer<String> onAccident)

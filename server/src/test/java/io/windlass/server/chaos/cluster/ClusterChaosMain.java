@@ -34,6 +34,8 @@ public final class ClusterChaosMain {
                     30L,
                     "--cycles",
                     0L,
+                    "--grow",
+                    0L,
                     "--period",
                     30L,
                     "--partitions",
@@ -74,7 +76,11 @@ public final class ClusterChaosMain {
                         Math.toIntExact(options.get("--partitions")),
                         Math.toIntExact(options.get("--customers")))) {
             try {
-                campaign.run(plan(options), ClusterChaosMain::say);
+                if (options.get("--grow") > 0) {
+                    campaign.grow(ClusterChaosMain::say);
+                } else {
+                    campaign.run(plan(options), ClusterChaosMain::say);
+                }
                 passed = campaign.findings().isEmpty();
             } catch (IOException | RuntimeException | AssertionError e) {
                 say(e.toString());

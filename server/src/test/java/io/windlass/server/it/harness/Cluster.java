@@ -126,9 +126,9 @@ public final class Cluster implements AutoCloseable {
 
     /** Kills all running nodes directly, without the script. */
     public void killAll() {
-        for (int node : nodes()) {
+        for (int node = 1; Files.exists(directory.resolve(node + ".pid")); node++) {
             try {
-                if (Files.exists(directory.resolve(node + ".pid")) && isRunning(node)) {
+                if (isRunning(node)) {
                     ProcessHandle.of(pid(node)).ifPresent(ProcessHandle::destroyForcibly);
                 }
             } catch (IOException e) {

@@ -5,13 +5,16 @@ import io.windlass.kernel.simulation.SimulatedDisk.Operation;
 import io.windlass.server.simulation.cluster.Way.Cut;
 import io.windlass.server.simulation.harness.Chance;
 import io.windlass.server.simulation.harness.Drawn;
+import io.windlass.server.simulation.harness.Life;
 import io.windlass.server.simulation.harness.NodeUnderTest;
 import io.windlass.server.simulation.harness.Scheduler;
 import io.windlass.server.simulation.harness.Trace;
+import io.windlass.server.simulation.harness.Up;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Injects faults into a cluster, and restarts the nodes that they end. */
 final class Accidents {
@@ -40,27 +43,38 @@ final class Accidents {
     private final List<String> happened = new ArrayList<>();
     private final Map<String, Integer> stepsLeft = new HashMap<>();
     private boolean over;
+    private boolean leavesBehind;
 
     Accidents(
-            Scheduler scheduler, Chance chance, ClusterDrawn drawn, Cluster cluster, Trace trace) {
+            Scheduler scheduler,
+            Chance chance,
+            ClusterDrawn drawn,
+            Cluster cluster,
+            int lostMax,
+            Trace trace) {
         this.scheduler = scheduler;
         this.chance = chance;
         this.kinds = List.copyOf(drawn.kinds());
         this.cluster = cluster;
         this.unlucky = new ArrayList<>(cluster.nodes());
-        while (unlucky.size() > (cluster.nodes().size() - 1) / 2) {
+        while (unlucky.size() > lostMax) {
             unlucky.remove(chance.pick(unlucky));
         }
         this.trace = trace;
     }
 
-    /** Draws the faults and their times. */
-    void begin(Drawn drawn) {
+    /** Lets a node end when one of its replicas fails. */
+    void watch() {
         for (NodeUnderTest node : cluster.nodes()) {
             node.disk().beforeStep(what -> beforeStep(node));
             node.onFailure(() -> exitSoon(node));
             node.whileDown(() -> cluster.network().ended(node.name()));
         }
+    }
+
+    /** Draws the faults and their times. */
+    void begin(Drawn drawn) {
+        watch();
         for (int i = 0; i < drawn.incidents(); i++) {
             AccidentKind kind = chance.pick(kinds);
             scheduler.after(chance.nanos(drawn.faultNanos()), () -> happen(kind));
@@ -71,8 +85,9 @@ final class Accidents {
      * One node misses the middle of the run, or loses its disk; its power may fail as it returns.
      */
     void leaveBehind(Drawn drawn) {
+        leavesBehind = true;
         long back = drawn.faultNanos() * 2 / 3;
-        boolean isWiped = chance.percent(40);
+        boolean isWiped = chance.percent(40) && !unlucky.isEmpty();
         NodeUnderTest node = chance.pick(isWiped ? unlucky : cluster.nodes());
         if (isWiped) {
             scheduler.after(back, () -> wipe(node));
@@ -105,14 +120,14 @@ final class Accidents {
      * Stops injecting faults and repairs the damage. Sometimes a minority of the nodes stays lost,
      * and the others must continue without them.
      */
-    void end() {
+    void end(boolean mayLose) {
         note("the end of all accidents");
         over = true;
         stepsLeft.clear();
         cluster.network().heal();
         // A Raft group only starts once all of its nodes are up.
         boolean begun = cluster.nodes().stream().allMatch(NodeUnderTest::isReady);
-        if (begun && chance.percent(GONE_PERCENT)) {
+        if (mayLose && begun && chance.percent(GONE_PERCENT)) {
             note("the end of " + unlucky.stream().map(NodeUnderTest::name).toList());
             unlucky.forEach(cluster::lose);
         }
@@ -120,6 +135,18 @@ final class Accidents {
             node.pace().recover();
             cluster.boot(node);
         }
+    }
+
+    /** Lets the power of a node fail at one of its next steps on the disk, now and then. */
+    void mayInterrupt(NodeUnderTest node) {
+        if (!over && chance.percent(20)) {
+            stepsLeft.put(node.name(), chance.between(1, CALLS_MAX * 2));
+        }
+    }
+
+    /** Whether a disk may be wiped in this run. */
+    boolean losesDisks() {
+        return !unlucky.isEmpty() && (kinds.contains(AccidentKind.WIPE) || leavesBehind);
     }
 
     List<String> happened() {
@@ -137,7 +164,11 @@ final class Accidents {
             case KILL -> end(node, false);
             case ALL_POWER -> cluster.nodes().forEach(this::endAbout);
             case POWER_AT_STEP -> stepsLeft.put(node.name(), chance.between(1, STEPS_MAX));
-            case WIPE -> wipe(chance.pick(unlucky));
+            case WIPE -> {
+                if (!unlucky.isEmpty()) {
+                    wipe(chance.pick(unlucky));
+                }
+            }
             case PAUSE -> node.pace().pause(PAUSE_NANOS_MIN + pauseNanos());
             case STALL -> node.stall(chance.nanos(STALL_NANOS_MAX));
             case SLOW -> node.pace().slow(chance.between(5, 200), chance.nanos(CUT_NANOS_MAX));
@@ -180,14 +211,15 @@ final class Accidents {
                         decider -> {
                             List<NodeUnderTest> others = new ArrayList<>(cluster.nodes());
                             others.removeIf(
-                                    node ->
-                                            node.up()
-                                                    .filter(up -> up.life(0) == decider)
-                                                    .isPresent());
+                                    node -> node.up().filter(up -> has(up, decider)).isPresent());
                             List<NodeUnderTest> alone = new ArrayList<>(cluster.nodes());
                             alone.removeAll(others);
                             cut(alone, others, chance.percent(70));
                         });
+    }
+
+    private static boolean has(Up process, Life replica) {
+        return process.own(0).equals(Optional.of(replica));
     }
 
     private void cut(List<NodeUnderTest> from, List<NodeUnderTest> to, boolean both) {
@@ -245,7 +277,7 @@ final class Accidents {
         }
     }
 
-    private void note(String what) {
+    void note(String what) {
         happened.add(scheduler.now() / Scheduler.MILLI + " ms " + what);
         trace.add("accident " + what);
     }

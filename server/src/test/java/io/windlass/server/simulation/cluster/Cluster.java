@@ -3,6 +3,7 @@ package io.windlass.server.simulation.cluster;
 import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.server.simulation.harness.Caller;
 import io.windlass.server.simulation.harness.Chance;
 import io.windlass.server.simulation.harness.Drawn;
 import io.windlass.server.simulation.harness.Lending;
@@ -19,14 +20,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The nodes and what connects them. */
-final class Cluster {
+final class Cluster implements Caller.Site {
     private final List<Ledger> ledgers;
     private final Network network;
     private final List<NodeUnderTest> nodes = new ArrayList<>();
     private final Set<NodeUnderTest> gone = new HashSet<>();
+    private Function<String, Optional<Neighbours.Placing>> placing = node -> Optional.empty();
 
     Cluster(
             Scheduler scheduler,
@@ -36,7 +39,7 @@ final class Cluster {
             List<Ledger> ledgers,
             Trace trace) {
         this.ledgers = ledgers;
-        Lending same = new SameFeatures(lending);
+
         this.network = new Network(scheduler, chance.fork(), drawn.weather());
         for (Drawn own : drawn.nodes()) {
             String name = own.first().node();
@@ -46,12 +49,36 @@ final class Cluster {
                             chance.fork(),
                             own,
                             new Beside(name),
-                            same,
+                            lending,
                             ledgers,
                             trace.pen(name + " "));
             nodes.add(node);
             network.add(node);
         }
+    }
+
+    /** Gives the nodes a placement; call before they boot. */
+    void place(Function<String, Neighbours.Placing> ofNode) {
+        placing = ofNode.andThen(Optional::of);
+    }
+
+    boolean isGone(NodeUnderTest node) {
+        return gone.contains(node);
+    }
+
+    @Override
+    public Optional<Life> serving(int partition) {
+        return decider(partition).filter(Life::canRead);
+    }
+
+    /** A replica of a partition that can be read, that of the leader if possible. */
+    Optional<Life> holder(int partition) {
+        return serving(partition)
+                .or(
+                        () ->
+                                up().flatMap(process -> process.own(partition).stream())
+                                        .filter(Life::canRead)
+                                        .findFirst());
     }
 
     Network network() {
@@ -87,7 +114,9 @@ final class Cluster {
 
     /** The replica that reports itself as the leader of a partition, counted from 0, if any. */
     Optional<Life> decider(int partition) {
-        return up().map(process -> process.life(partition)).filter(Life::leads).findFirst();
+        return up().flatMap(process -> process.own(partition).stream())
+                .filter(Life::leads)
+                .findFirst();
     }
 
     /**
@@ -124,7 +153,7 @@ final class Cluster {
                 int partition = i;
                 states.add(
                         node.up()
-                                .map(process -> process.life(partition))
+                                .flatMap(process -> process.own(partition))
                                 .map(
                                         life ->
                                                 life.committed()
@@ -132,7 +161,7 @@ final class Cluster {
                                                                 ? " leads"
                                                                 : " " + life.leader().orElse("?")))
                                 .map(text -> node.name() + "/" + (partition + 1) + " " + text)
-                                .orElse(node.name() + " is down"));
+                                .orElse(node.name() + (node.isUp() ? " has none" : " is down")));
             }
         }
         return states;
@@ -149,6 +178,11 @@ final class Cluster {
         @Override
         public ReplicaLink link(int partition) {
             return network.link(node, partition);
+        }
+
+        @Override
+        public Optional<Placing> placing() {
+            return placing.apply(node);
         }
 
         @Override

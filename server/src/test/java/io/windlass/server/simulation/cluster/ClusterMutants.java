@@ -164,6 +164,36 @@ final class ClusterMutants {
                             ".setTerm(record.term())",
                             ".setTerm(0)"));
 
+    /** The bugs that only a run with moves finds. */
+    static final List<Planted> OF_MOVES =
+            List.of(
+                    planted(
+                            "a voter is removed before the new one votes",
+                            RAFT + "Membership.java",
+                            "lead.voters().containsAll(wanted.nodes());",
+                            "true;"),
+                    planted(
+                            "a node that is not wanted deletes a replica that still votes",
+                            RAFT + "Membership.java",
+                            "!members.getMembers().contains(member)\n"
+                                    + "                && (has > 0 || !isWanted)",
+                            "!isWanted"),
+                    planted(
+                            "a replica that moves in founds a group of its own",
+                            RAFT + "RaftSettings.java",
+                            "wanted.isFounding() ?",
+                            "true ?"),
+                    planted(
+                            "a replica starts from what a deletion has left",
+                            RAFT + "ReplicaFiles.java",
+                            "disk.replace(marker(), new byte[] {1});",
+                            ""),
+                    planted(
+                            "a leader that has to move keeps the lead",
+                            RAFT + "Membership.java",
+                            "handOver.run();",
+                            ""));
+
     private ClusterMutants() {}
 
     /**

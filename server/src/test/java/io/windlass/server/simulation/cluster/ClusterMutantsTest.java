@@ -25,6 +25,28 @@ class ClusterMutantsTest {
         }
     }
 
+    /** Like {@link Seeds}, with a placement. */
+    public static final class MovingSeeds implements LongFunction<Optional<String>> {
+        @Override
+        public Optional<String> apply(long seed) {
+            return PlacedSimulation.run(seed).failure();
+        }
+    }
+
+    @TestFactory
+    Stream<DynamicTest> plantedBugsOfMoves() {
+        return ClusterMutants.OF_MOVES.stream()
+                .map(
+                        planted ->
+                                planted.mutant()
+                                        .test(
+                                                planted.name(),
+                                                "",
+                                                directory,
+                                                MovingSeeds.class,
+                                                SEEDS_MAX));
+    }
+
     @TestFactory
     Stream<DynamicTest> plantedBugs() {
         return ClusterMutants.ALL.stream()

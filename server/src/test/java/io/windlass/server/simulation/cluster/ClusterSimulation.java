@@ -51,8 +51,11 @@ final class ClusterSimulation {
         for (int number = 1; number <= each.partitions(); number++) {
             ledgers.add(new Ledger(number, shared, crossings));
         }
-        this.cluster = new Cluster(scheduler, chance.fork(), drawn, lending, ledgers, trace);
-        this.accidents = new Accidents(scheduler, chance.fork(), drawn, cluster, trace);
+        this.cluster =
+                new Cluster(
+                        scheduler, chance.fork(), drawn, new SameFeatures(lending), ledgers, trace);
+        this.accidents =
+                new Accidents(scheduler, chance.fork(), drawn, cluster, (size - 1) / 2, trace);
         this.answers = new Answers(ledgers, () -> false);
         Router router = new Router(chance.fork(), cluster, ledgers, drawn.confirmed());
         Names names = new Names(each.partitions(), each.accounts());
@@ -109,7 +112,7 @@ final class ClusterSimulation {
 
     /** The faults have ended, so every client must get its answers. */
     private void settle() {
-        accidents.end();
+        accidents.end(true);
         // Clients that fill logs have many more calls to make.
         long until = scheduler.now() + PATIENCE_NANOS * (hasEndingLogs() ? 4 : 1);
         while (!clients.stream().allMatch(Client::isDone)

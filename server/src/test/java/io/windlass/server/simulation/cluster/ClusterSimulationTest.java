@@ -51,6 +51,11 @@ class ClusterSimulationTest {
         assertTrue(new SeedRuns(seed -> run(seed, 5), FIRST, SeedCount.of(20, TIMES_MAX)).run());
     }
 
+    @Test
+    void everyInvariantHoldsWhileReplicasMove() throws InterruptedException {
+        assertTrue(new SeedRuns(PlacedSimulation::run, FIRST, SeedCount.of(30, TIMES_MAX)).run());
+    }
+
     @Seeds(3)
     void theSameSeedIsTheSameRun(long seed) {
         long hash = run(seed, 3).hash();

@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * Gives all nodes the same wallet instance, through which nodes compare the shared tables of
- * partitions on any node. The other features are left out: no client of a cluster calls them, and
- * each frame would walk their empty tables.
+ * partitions on any node. A run without a placement leaves the other features out, since each frame
+ * would walk their empty tables.
  *
  * @param lending supplies everything else
  * @param features the shared instances
@@ -19,6 +19,13 @@ import java.util.List;
 record SameFeatures(Lending lending, List<Feature<?>> features) implements Lending {
     SameFeatures(Lending lending) {
         this(lending, lending.features().subList(0, 1));
+    }
+
+    /** With all features of the money group. */
+    static SameFeatures ofMoney(Lending lending) {
+        return new SameFeatures(
+                lending,
+                lending.features().stream().filter(one -> one.group().equals("money")).toList());
     }
 
     @Override

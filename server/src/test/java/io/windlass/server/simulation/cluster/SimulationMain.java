@@ -10,7 +10,8 @@ import java.util.Map;
 
 /**
  * Runs many seeds with one node or several: {@code --seeds N [--seed FIRST] [--nodes 1 | 3 | 5]}.
- * With the first argument {@code payments} it runs {@link PaymentRun} instead.
+ * With the first argument {@code payments} it runs {@link PaymentRun} instead, and with {@code
+ * moves} {@link PlacedSimulation}.
  */
 public final class SimulationMain {
     private SimulationMain() {}
@@ -20,9 +21,11 @@ public final class SimulationMain {
         Map<String, Long> options =
                 new HashMap<>(Map.of("--seeds", 1L, "--seed", 1L, "--nodes", 1L));
         boolean isPayments = arguments.length > 0 && arguments[0].equals("payments");
-        for (int i = isPayments ? 1 : 0; i < arguments.length; i += 2) {
+        boolean hasMoves = arguments.length > 0 && arguments[0].equals("moves");
+        for (int i = isPayments || hasMoves ? 1 : 0; i < arguments.length; i += 2) {
             if (!options.containsKey(arguments[i]) || i + 1 == arguments.length) {
-                System.err.println("usage: [payments] --seeds N [--seed FIRST] [--nodes COUNT]");
+                System.err.println(
+                        "usage: [payments | moves] --seeds N [--seed FIRST] [--nodes COUNT]");
                 System.exit(2);
             }
             options.put(arguments[i], Long.valueOf(arguments[i + 1]));
@@ -30,7 +33,9 @@ public final class SimulationMain {
         int nodes = options.get("--nodes").intValue();
         SeedRuns runs =
                 new SeedRuns(
-                        seed -> isPayments ? payments(seed) : kernel(seed, nodes),
+                        hasMoves
+                                ? PlacedSimulation::run
+                                : seed -> isPayments ? payments(seed) : kernel(seed, nodes),
                         options.get("--seed"),
                         options.get("--seeds"));
         System.exit(runs.run() ? 0 : 1);

@@ -5,6 +5,7 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.Feature;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Retries one call of any feature until it has an outcome. */
@@ -14,12 +15,20 @@ public final class Caller {
 
     private final Scheduler scheduler;
     private final Chance chance;
-    private final NodeUnderTest node;
+    private final Site node;
     private final int partitions;
     private int attempt;
     private boolean isDone;
 
-    public Caller(Scheduler scheduler, Chance chance, NodeUnderTest node, int partitions) {
+    /** The nodes that take the calls. */
+    public interface Site {
+        /**
+         * The replica that decides a partition, counted from 0; empty while calls are not taken.
+         */
+        Optional<Life> serving(int partition);
+    }
+
+    public Caller(Scheduler scheduler, Chance chance, Site node, int partitions) {
         this.scheduler = scheduler;
         this.chance = chance;
         this.node = node;
@@ -34,15 +43,15 @@ public final class Caller {
         attempt++;
         int own = attempt;
         scheduler.after(PATIENCE_NANOS, () -> again(own, feature, call, then));
-        if (!node.isReady()) {
+        List<Life> lives = new ArrayList<>();
+        for (int i = 0; i < partitions; i++) {
+            node.serving(i).ifPresent(lives::add);
+        }
+        if (lives.size() < partitions) {
             scheduler.after(chance.nanos(PAUSE_NANOS), () -> again(own, feature, call, then));
             return;
         }
-        Up up = node.up().orElseThrow();
-        List<Life> lives = new ArrayList<>();
-        for (int i = 0; i < partitions; i++) {
-            lives.add(up.life(i));
-        }
+
         new Door<>(feature, lives, lives)
                 .call(
                         lives.get(0).shared(),

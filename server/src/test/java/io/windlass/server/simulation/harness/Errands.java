@@ -10,13 +10,13 @@ import java.util.function.Consumer;
 public final class Errands {
     private final Scheduler scheduler;
     private final Chance chance;
-    private final NodeUnderTest node;
+    private final Caller.Site node;
     private final int partitions;
     private final Pen trace;
     private int open;
 
     public Errands(
-            Scheduler scheduler, Chance chance, NodeUnderTest node, int partitions, Pen trace) {
+            Scheduler scheduler, Chance chance, Caller.Site node, int partitions, Pen trace) {
         this.scheduler = scheduler;
         this.chance = chance;
         this.node = node;

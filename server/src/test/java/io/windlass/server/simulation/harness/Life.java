@@ -13,6 +13,7 @@ import io.windlass.kernel.ports.DelegatingListener;
 import io.windlass.kernel.ports.FrameLocation;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.StartPoint;
+import io.windlass.kernel.raft.ReplicaRemovedException;
 import io.windlass.server.simulation.wallet.Ledger;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -29,6 +30,7 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
     private final Loop loop;
     private Runnable onReady = () -> {};
     private final Runnable onFailure;
+    private Runnable onRemoved = () -> {};
     private final long birth;
     private Optional<Partition> partition = Optional.empty();
     private Optional<SharedTable> shared = Optional.empty();
@@ -68,6 +70,11 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
         loop.schedule(this::lookLater, LOOK_NANOS);
     }
 
+    /** Sets what happens when its group has let the replica go. */
+    void whenRemoved(Runnable action) {
+        onRemoved = action;
+    }
+
     private void lookLater() {
         look();
         loop.schedule(this::lookLater, LOOK_NANOS);
@@ -104,7 +111,7 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
     }
 
     /** Whether it knows the currencies, and can therefore parse calls. */
-    boolean canRead() {
+    public boolean canRead() {
         return shared.filter(table -> table.number() > 0).isPresent() && !failed;
     }
 
@@ -294,6 +301,11 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
             throw violation;
         }
         note("failed: " + cause);
+        if (cause instanceof ReplicaRemovedException) {
+            failed = true;
+            onRemoved.run();
+            return;
+        }
         witness.excuses().stopped(cause, birth);
         failed = true;
         onFailure.run();

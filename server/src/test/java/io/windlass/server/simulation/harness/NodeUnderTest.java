@@ -21,10 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** A machine that can lose its power, with some partitions of the real kernel on it. */
-public final class NodeUnderTest implements Service {
+public final class NodeUnderTest implements Service, Caller.Site {
     private final Scheduler scheduler;
     private final Chance chance;
     private final Drawn drawn;
@@ -129,6 +130,11 @@ public final class NodeUnderTest implements Service {
         return up.filter(Up::isOpen).isPresent();
     }
 
+    @Override
+    public Optional<Life> serving(int partition) {
+        return up.filter(Up::isOpen).map(now -> now.life(partition));
+    }
+
     /** Takes the leadership from one of the partitions, and gives it back after a while. */
     void depose(long nanos) {
         int index = chance.between(0, witnesses.size() - 1);
@@ -153,6 +159,10 @@ public final class NodeUnderTest implements Service {
         Guests guests = new Guests(drawn.rounds());
         List<Feature<?>> features = new ArrayList<>(lending.features());
         features.add(guests);
+        if (neighbours.placing().isPresent()) {
+            new Placed(lent, features, guests).begin();
+            return;
+        }
         List<Life> lives = new ArrayList<>();
         List<Alignment.Post> deciders = neighbours.deciders();
         boolean alone = deciders.isEmpty();
@@ -162,7 +172,12 @@ public final class NodeUnderTest implements Service {
         List<Partition> partitions = new ArrayList<>();
         witnesses.forEach(witness -> witness.shelf().begin());
         for (Witness witness : witnesses) {
-            partitions.add(partition(witness, lent, features, begun, lives));
+            int number = witness.ledger().partition();
+            PartitionPorts world = ports(lent, number, begun::isRunning);
+            RaftSettings raft = drawn.raft(number);
+            Life life = life(witness, world, raft);
+            lives.add(life);
+            partitions.add(partition(life, features, world, raft));
         }
         for (int i = 0; i < lives.size(); i++) {
             lives.get(i).begin(partitions.get(i), begun::ready);
@@ -173,28 +188,30 @@ public final class NodeUnderTest implements Service {
         }
     }
 
-    private Partition partition(
-            Witness witness, Disk lent, List<Feature<?>> features, Up begun, List<Life> lives) {
-        int number = witness.ledger().partition();
-        PartitionPorts world =
-                new PartitionPorts(
-                        lent,
-                        clock,
-                        chance,
-                        loop(begun),
-                        loop(begun),
-                        loop(begun),
-                        neighbours.link(number));
-        RaftSettings raft = drawn.raft(number);
+    private PartitionPorts ports(Disk lent, int link, BooleanSupplier isAlive) {
+        return new PartitionPorts(
+                lent,
+                clock,
+                chance,
+                loop(isAlive),
+                loop(isAlive),
+                loop(isAlive),
+                neighbours.link(link));
+    }
+
+    private Life life(Witness witness, PartitionPorts world, RaftSettings raft) {
         Consensus consensus = lending.consensus(new RaftConsensus(world, raft));
-        Life life = new Life(witness, consensus, world.partitionLoop(), onFailure, scheduler.now());
-        lives.add(life);
+        return new Life(witness, consensus, world.partitionLoop(), onFailure, scheduler.now());
+    }
+
+    private Partition partition(
+            Life life, List<Feature<?>> features, PartitionPorts world, RaftSettings raft) {
         return new Partition(
-                number,
+                raft.log().partition(),
                 features,
                 world,
                 life,
-                new LogReader(lent, raft.log()),
+                new LogReader(world.disk(), raft.log()),
                 drawn.limits(),
                 life);
     }
@@ -252,15 +269,69 @@ public final class NodeUnderTest implements Service {
         now.send(batch, part -> onPart.accept(part, now));
     }
 
-    private SimulatedLoop loop(Up process) {
+    private SimulatedLoop loop(BooleanSupplier isAlive) {
         SimulatedLoop loop =
                 new SimulatedLoop(
                         scheduler,
                         chance.fork(),
                         drawn.loopDelayNanos(),
                         new SimulatedLoop.Machine(clock, pace),
-                        process::isRunning);
+                        isAlive);
         loops.add(loop);
         return loop;
+    }
+
+    /** A process whose replicas come and go. */
+    private final class Placed implements Holdings.Machine {
+        private final Disk lent;
+        private final List<Feature<?>> features;
+        private final Guests guests;
+        private Up process;
+
+        Placed(Disk lent, List<Feature<?>> features, Guests guests) {
+            this.lent = lent;
+            this.features = features;
+            this.guests = guests;
+        }
+
+        void begin() {
+            Holdings holdings = new Holdings(neighbours.placing().orElseThrow(), this, witnesses);
+            process =
+                    new Up(
+                            holdings,
+                            new Door<>(features.get(0), holdings, neighbours.deciders()),
+                            false);
+            process.place(holdings);
+            up = Optional.of(process);
+            holdings.begin();
+        }
+
+        @Override
+        public PartitionPorts ports(int link, BooleanSupplier isAlive) {
+            return NodeUnderTest.this.ports(
+                    lent, link, () -> process.isRunning() && isAlive.getAsBoolean());
+        }
+
+        @Override
+        public Life start(Witness witness, PartitionPorts world, RaftSettings raft) {
+            Life life = life(witness, world, raft);
+            life.begin(partition(life, features, world, raft), () -> {});
+            life.stirred(guests);
+            new Couriers(life, features, neighbours.deciders()).begin(clock);
+            return life;
+        }
+
+        @Override
+        public RaftSettings raft(int partition) {
+            return drawn.raft(partition);
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            if (process.isRunning()) {
+                excuses.stopped(cause, 0);
+                onFailure.run();
+            }
+        }
     }
 }

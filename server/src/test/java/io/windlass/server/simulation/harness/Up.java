@@ -8,6 +8,7 @@ import io.windlass.server.simulation.wallet.Told;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** One process of the node, from boot to crash: its partitions behind one door. */
@@ -15,6 +16,7 @@ public final class Up {
     private final List<Life> lives;
     private final Door<?> door;
     private final boolean alone;
+    private Optional<Holdings> holdings = Optional.empty();
     private boolean running = true;
     private boolean open;
     private int owed;
@@ -35,7 +37,31 @@ public final class Up {
         }
     }
 
+    /** Makes it a process that has only its share of the partitions. */
+    void place(Holdings own) {
+        holdings = Optional.of(own);
+    }
+
+    /** Its share of the partitions, in a run with a placement. */
+    public Holdings holdings() {
+        return holdings.orElseThrow();
+    }
+
+    /** Its own replica of a partition, counted from 0. */
+    public Optional<Life> own(int index) {
+        return holdings.isPresent() ? holdings.get().own(index) : Optional.of(lives.get(index));
+    }
+
+    /** The newest sequence that has committed in the replicas that have served it a partition. */
+    public long committed(int index) {
+        return holdings.map(own -> own.committed(index))
+                .orElseGet(() -> lives.get(index).committed());
+    }
+
     public boolean isOpen() {
+        if (holdings.isPresent() && !holdings.get().reachesAll()) {
+            return false;
+        }
         return alone
                 ? open && lives.stream().noneMatch(Life::hasFailed)
                 : lives.stream().allMatch(Life::canRead);
@@ -55,7 +81,7 @@ public final class Up {
         running = false;
     }
 
-    /** The replica of a partition, counted from 0. */
+    /** The replica that serves it a partition, counted from 0; may be that of another node. */
     public Life life(int index) {
         return lives.get(index);
     }

@@ -8,6 +8,7 @@ import io.windlass.kernel.feature.contract.Members;
 import io.windlass.server.simulation.harness.Call;
 import io.windlass.server.simulation.harness.Chance;
 import io.windlass.server.simulation.harness.Drawn;
+import io.windlass.server.simulation.harness.Stage;
 import io.windlass.server.simulation.harness.Violation;
 import io.windlass.server.simulation.payment.BookingNode;
 import java.util.ArrayList;
@@ -30,33 +31,41 @@ public final class HotelSimulation {
 
     private final Chance chance;
     private final Drawn drawn;
-    private final HotelFeature hotel = new HotelFeature();
-    private final WalletFeature wallet = new WalletFeature();
-    private final BookingNode booking;
+    private final Feature<?> hotel;
+    private final Feature<?> wallet;
+    private final Stage booking;
     private final Map<String, Booked> booked = new TreeMap<>();
     private final List<String> names = new ArrayList<>();
 
     /** A reservation as its guest knows it. */
     private record Booked(String guest, int night) {}
 
-    private HotelSimulation(long seed) {
-        this.chance = new Chance(seed);
-        this.drawn = Drawn.of(chance.fork());
-        this.booking = new BookingNode(chance, drawn, List.of(wallet, hotel));
+    /** A hotel on a stage whose partitions have {@code features}, the wallet first. */
+    public HotelSimulation(Chance chance, Drawn drawn, List<Feature<?>> features, Stage stage) {
+        this.chance = chance;
+        this.drawn = drawn;
+        this.wallet = features.get(0);
+        this.hotel =
+                features.stream().filter(HotelFeature.class::isInstance).findFirst().orElseThrow();
+        this.booking = stage;
     }
 
     /** Runs a seed, and returns its failure if it has one. */
     public static Optional<String> run(long seed) {
-        HotelSimulation run = new HotelSimulation(seed);
-        return run.booking.run(seed, run::live);
+        Chance chance = new Chance(seed);
+        Drawn drawn = Drawn.of(chance.fork());
+        List<Feature<?>> features = List.of(new WalletFeature(), new HotelFeature());
+        BookingNode booking = new BookingNode(chance, drawn, features);
+        return booking.run(seed, new HotelSimulation(chance, drawn, features, booking)::live);
     }
 
-    private void live() {
-        booking.node.boot();
+    /** Runs the scenario, and fails at the first violation. */
+    public void live() {
+        booking.boot();
 
         open();
         booking.awaitCalls("the hotel does not open");
-        booking.faults.begin();
+        booking.beginFaults();
         for (String name : names) {
             stay(name, drawn.clients());
         }
@@ -169,7 +178,7 @@ public final class HotelSimulation {
             String endpoint,
             Map<String, Object> fields,
             Consumer<Answer> then) {
-        booking.errands.call(feature, endpoint, fields, then);
+        booking.errands().call(feature, endpoint, fields, then);
     }
 
     /** Checks that all rooms are free and all money adds up when the guests have gone. */

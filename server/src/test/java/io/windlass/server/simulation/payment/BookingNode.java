@@ -11,6 +11,7 @@ import io.windlass.server.simulation.harness.NodeUnderTest;
 import io.windlass.server.simulation.harness.Result;
 import io.windlass.server.simulation.harness.Scheduler;
 import io.windlass.server.simulation.harness.SharedChanges;
+import io.windlass.server.simulation.harness.Stage;
 import io.windlass.server.simulation.harness.Trace;
 import io.windlass.server.simulation.wallet.Crossings;
 import io.windlass.server.simulation.wallet.Ledger;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A node with the wallet and the systems that send it orders, under the accidents of one seed. */
-public final class BookingNode {
+public final class BookingNode implements Stage {
     private static final long PATIENCE_NANOS = 600 * Scheduler.SECOND;
 
     final Scheduler scheduler = new Scheduler();
@@ -70,11 +71,13 @@ public final class BookingNode {
     }
 
     /** Waits for all open calls; {@code late} is the failure if they take too long. */
+    @Override
     public void awaitCalls(String late) {
         errands.until(late, deadline(), errands::areDone);
     }
 
     /** Waits for the end of the accidents and calls, then restarts the node. */
+    @Override
     public void recover() {
         errands.until(
                 "a client still waits", deadline(), () -> faults.areOver() && errands.areDone());
@@ -82,6 +85,21 @@ public final class BookingNode {
         node.end(true);
         scheduler.after(Scheduler.SECOND, node::boot);
         errands.until("the node does not come back", deadline(), node::isReady);
+    }
+
+    @Override
+    public Errands errands() {
+        return errands;
+    }
+
+    @Override
+    public void boot() {
+        node.boot();
+    }
+
+    @Override
+    public void beginFaults() {
+        faults.begin();
     }
 
     private long deadline() {

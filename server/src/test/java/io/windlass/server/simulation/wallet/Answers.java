@@ -101,7 +101,7 @@ public final class Answers {
         Life life = node.life(home);
         long sequence = sequence(reply.position());
         Violation.unless(
-                sequence <= life.committed(),
+                sequence <= node.committed(home),
                 () ->
                         "I13: "
                                 + call

@@ -5,7 +5,6 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.packed.PackedResults;
-import io.windlass.server.simulation.harness.Life;
 import io.windlass.server.simulation.harness.Up;
 import io.windlass.server.simulation.harness.Violation;
 import java.math.BigDecimal;
@@ -67,9 +66,8 @@ final class PackedAnswers {
                 ledgers.get(home)
                         .outcome(parcel.call().id())
                         .orElseThrow(() -> new Violation("I13: told, not logged: " + told));
-        Life life = node.life(home);
         Violation.unless(
-                told.position().sequence() <= life.committed(),
+                told.position().sequence() <= node.committed(home),
                 () -> "I13: " + parcel + " was told, not committed: " + told);
         // A replica that has failed may tell what committed before, at the end of a batch.
         if (isOther) {

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.windlass.edge.external.EngineStatus;
 import io.windlass.edge.node.hosting.Directory;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -65,7 +66,19 @@ public final class HazelcastDirectory implements Directory {
 
     @Override
     public void announce(int partition, int term) {
-        known.merge(partition, new Lead(term, settings.node()), Lead::later);
+        announce(partition, term, 0, List.of());
+    }
+
+    @Override
+    public void announce(int partition, int term, long version, List<String> replicas) {
+        known.merge(partition, new Lead(term, settings.node(), version, replicas), Lead::later);
+    }
+
+    @Override
+    public Optional<List<String>> replicas(int partition, long version) {
+        return Optional.ofNullable(known.get(partition))
+                .filter(lead -> lead.version() > version)
+                .map(Lead::replicas);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.windlass.edge.node.hosting;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,6 +25,18 @@ public interface Directory {
 
     /** Announces asynchronously that this node leads {@code partition} in {@code term}. */
     void announce(int partition, int term);
+
+    /**
+     * Like {@link #announce(int, int)}, with the nodes of the partition in a placement's version.
+     */
+    default void announce(int partition, int term, long version, List<String> replicas) {
+        announce(partition, term);
+    }
+
+    /** The nodes of a partition, if its leader has announced a placement after {@code version}. */
+    default Optional<List<String>> replicas(int partition, long version) {
+        return Optional.empty();
+    }
 
     /** The node that announced the highest term for {@code partition}. */
     Optional<String> leader(int partition);
