@@ -19,6 +19,7 @@ import io.windlass.server.manual.Manual;
 import io.windlass.server.partitions.ClusterAdmin;
 import io.windlass.server.partitions.DataGuard;
 import io.windlass.server.partitions.NodePartitions;
+import io.windlass.server.partitions.PlacementMeters;
 import io.windlass.server.partitions.Upgrade;
 import io.windlass.server.process.BuildInfo;
 import io.windlass.server.replica.ReplicaStatus;
@@ -69,7 +70,7 @@ final class NodeInfo implements NodeStatus {
                                 upgrade.peers()
                                         .filter(others -> others.isReachable(name))
                                         .isPresent());
-        cluster.register(registry);
+        PlacementMeters.register(registry, partitions);
         this.figures = new LiveFigures(registry, config.money().partitions());
     }
 

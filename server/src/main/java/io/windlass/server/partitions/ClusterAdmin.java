@@ -1,8 +1,5 @@
 package io.windlass.server.partitions;
 
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -14,7 +11,6 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.field.FieldType;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.placement.ClusterView;
 import io.windlass.kernel.placement.Move;
 import io.windlass.kernel.placement.PlacedNode;
@@ -22,11 +18,9 @@ import io.windlass.kernel.placement.Placement;
 import io.windlass.kernel.placement.Planner;
 import io.windlass.server.config.NodeConfig;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Shows and changes the placement for the routes below {@code /v1/cluster}. Used on event loops.
@@ -43,30 +37,11 @@ public record ClusterAdmin(
             new Unavailable(
                     Reason.NO_LEADER,
                     "the placement has no leader: start the nodes that GET /v1/cluster lists"
- + " for it, and send the request again");
+                            + " for it, and send the request again");
 
     @Override
     public Document state() {
         return now();
-    }
-
-    /** Registers the meters of the placement. */
-    public void register(MeterRegistry registry) {
-        gauge(
-                registry,
-                "windlass_replicas",
-                "Replicas on this node",
-                () -> partitions.standings().size());
-        gauge(
-                registry,
-                "windlass_replica_moves",
-                "Replicas in the cluster that have yet to move",
-                () -> ClusterState.moves(view().moves(view().placement())).size());
-        gauge(
-                registry,
-                "windlass_partitions_under_replicated",
-                "Placed partitions with fewer voting replicas up than they should have",
-                () -> view().underReplicated());
     }
 
     @Override
@@ -76,7 +51,8 @@ public record ClusterAdmin(
         if (!view.isPlaced() && replicas == 0) {
             return Future.succeededFuture(moves(isDryRun, List.of()));
         }
-        Optional<Unavailable> obstacle = obstacle(view, replicas);
+        var obstacle =
+                RebalanceObstacle.find(view, config.peers().placement(), service.format().inUse());
         if (obstacle.isPresent()) {
             return Future.succeededFuture(obstacle.get());
         }
@@ -129,66 +105,8 @@ public record ClusterAdmin(
         return new ClusterState(config, partitions, view(), service.format().inUse(), isReachable);
     }
 
-    private Optional<Unavailable> obstacle(ClusterView view, int replicas) {
-        if (!view.isPlaced() && service.format().inUse() < Placement.FORMAT) {
-            return Optional.of(FormatFeature.TOO_NEW);
-        }
-        Placement placement = view.placement();
-        return Stream.concat(config.peers().names().stream(), placement.nodes().keySet().stream())
-                .filter(
-                        node ->
-                                !placement.nodes().containsKey(node)
-                                        || placement.is(node, PlacedNode.State.ACTIVE))
-                .flatMap(node -> obstacle(view, node, replicas).stream())
-                .findFirst()
-                .map(why -> new Unavailable(Reason.STARTING, why))
-                .or(
-                        () ->
-                                placement.isComplete()
-                                        ? Optional.empty()
-                                        : Optional.of(
-                                                new Unavailable(
-                                                        Reason.STARTING,
-                                                        "the placement is new: try again")));
-    }
-
-    private static Optional<String> obstacle(ClusterView view, String node, int replicas) {
-        boolean isListed = view.placement().nodes().containsKey(node);
-        if (!view.isUp(node)) {
-            return Optional.of(
-                    "node "
-                            + node
-                            + " is down: start it, or "
-                            + (isListed
-                                    ? "remove it with POST /v1/cluster/remove"
-                                    : "take it out of peers.nodes"));
-        }
-        if (!view.isUsable(node)) {
-            return Optional.of(
-                    "node "
-                            + node
-                            + " is missing in peers.nodes of "
-                            + String.join(", ", view.unaware(node))
-                            + ": add it there and restart");
-        }
-        int other = view.reports().get(node).settings().replicas();
-        if (other != replicas) {
-            return Optional.of(
-                    "peers.replicas is "
-                            + other
-                            + " on node "
-                            + node
-                            + " and "
-                            + replicas
-                            + " here: give all nodes the same number");
-        }
-        return isListed || !view.isPlaced()
-                ? Optional.empty()
-                : Optional.of("node " + node + " is joining the placement: send the request again");
-    }
-
     private Future<Answer> edit(Function<ClusterView, Placement> change, Supplier<Answer> answer) {
-        Context home = Vertx.currentContext();
+        var home = Vertx.currentContext();
         Promise<Answer> done = Promise.promise();
         partitions
                 .placement()
@@ -218,10 +136,5 @@ public record ClusterAdmin(
 
     private static Future<Answer> refuse(String detail) {
         return Future.succeededFuture(new Malformed(FieldType.INVALID_FIELD, "node", detail));
-    }
-
-    private static void gauge(
-            MeterRegistry registry, String name, String description, Supplier<Number> value) {
-        Gauge.builder(name, value).description(description).register(registry);
     }
 }

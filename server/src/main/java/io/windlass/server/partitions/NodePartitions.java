@@ -18,16 +18,13 @@ import io.windlass.server.replica.HostedPartition;
 import io.windlass.server.replica.NodePartition;
 import io.windlass.server.replica.ReplicaStatus;
 import io.windlass.server.replica.Restarts;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +49,7 @@ public final class NodePartitions {
     private final Map<PartitionGroup, Future<Void>> founded = new ConcurrentHashMap<>();
     private final NodePlacement placement;
     private final Map<Integer, NodePartition> all = new ConcurrentSkipListMap<>();
-    private final List<OpenGroup> openings = new CopyOnWriteArrayList<>();
+    private final List<OpenGroup> openings = new ArrayList<>();
     private final Restarts foundings = new Restarts();
     private volatile long sharing = -1;
     private volatile boolean isComplete;
@@ -155,7 +152,7 @@ public final class NodePartitions {
      * unaffected.
      */
     private void tryLater(PartitionGroup group, Throwable problem) {
-        Duration pause = foundings.failed(System.nanoTime());
+        var pause = foundings.failed(System.nanoTime());
         LOG.error(
                 "the partition group {} could not be created, retrying in {} s: {}",
                 group.name(),
@@ -291,7 +288,7 @@ public final class NodePartitions {
 
     /** Removes {@code node} from all partitions led here; completes with those that it has left. */
     Future<List<String>> remove(String node) {
-        Map<Integer, Future<Boolean>> removals = new TreeMap<>();
+        Map<Integer, Future<Boolean>> removals = new ConcurrentSkipListMap<>();
         replicas()
                 .forEach(
                         replica ->

@@ -56,6 +56,12 @@ class ClusterSimulationTest {
         assertTrue(new SeedRuns(PlacedSimulation::run, FIRST, SeedCount.of(30, TIMES_MAX)).run());
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {82, 116})
+    void aSeedWithMovesThatHasFoundSomethingStaysGreen(long seed) {
+        assertEquals(Optional.empty(), PlacedSimulation.run(seed).failure());
+    }
+
     @Seeds(3)
     void theSameSeedIsTheSameRun(long seed) {
         long hash = run(seed, 3).hash();

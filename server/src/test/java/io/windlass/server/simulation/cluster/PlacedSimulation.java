@@ -100,7 +100,7 @@ final class PlacedSimulation implements Stage {
             failure =
                     Optional.of(
                             new Result.Circumstances(drawn, accidents.happened(), trace)
-                                    .report("moves --seed " + seed, e));
+                                    .report("--seed " + seed + " moves", e));
         }
         int boots = cluster.nodes().stream().mapToInt(NodeUnderTest::boots).sum();
         return new Result(

@@ -7,6 +7,7 @@ import io.windlass.server.simulation.harness.Result;
 import io.windlass.server.simulation.harness.SeedRuns;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Runs many seeds with one node or several: {@code --seeds N [--seed FIRST] [--nodes 1 | 3 | 5]}.
@@ -17,12 +18,14 @@ public final class SimulationMain {
     private SimulationMain() {}
 
     /** Ends with status 1 if a seed failed, 2 if the arguments are wrong. */
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] all) throws InterruptedException {
+        String[] arguments =
+                Stream.of(all).filter(word -> !word.equals("moves")).toArray(String[]::new);
         Map<String, Long> options =
                 new HashMap<>(Map.of("--seeds", 1L, "--seed", 1L, "--nodes", 1L));
         boolean isPayments = arguments.length > 0 && arguments[0].equals("payments");
-        boolean hasMoves = arguments.length > 0 && arguments[0].equals("moves");
-        for (int i = isPayments || hasMoves ? 1 : 0; i < arguments.length; i += 2) {
+        boolean hasMoves = arguments.length < all.length;
+        for (int i = isPayments ? 1 : 0; i < arguments.length; i += 2) {
             if (!options.containsKey(arguments[i]) || i + 1 == arguments.length) {
                 System.err.println(
                         "usage: [payments | moves] --seeds N [--seed FIRST] [--nodes COUNT]");

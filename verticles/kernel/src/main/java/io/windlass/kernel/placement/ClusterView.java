@@ -106,20 +106,20 @@ public final class ClusterView {
 
     /** The moves that lead from the present replicas to the targets of {@code wanted}. */
     public List<Move> moves(Placement wanted) {
- List<Move> moves = new ArrayList<>();
- for (int partition : wanted.partitions().keySet()) {
-   Assignment place = wanted.partitions().get(partition);
-   List<String> present = replicas(partition);
-   Iterator<String> from = difference(present, place.target(), place).iterator();
-   Iterator<String> to = difference(place.target(), present, place).iterator();
-   while (from.hasNext() || to.hasNext()) {
-     Optional<String> receiver = next(to);
-     OptionalInt percent = lead(partition).stream().flatMap(lead -> receiver.map(lead.learners()::get).stream()).mapToInt(Integer::intValue).findFirst();
-     moves.add(new Move(partition, next(from), receiver, percent));
-   }
- }
- return moves;
-}
+        List<Move> moves = new ArrayList<>();
+        for (int partition : wanted.partitions().keySet()) {
+            Assignment place = wanted.partitions().get(partition);
+            List<String> present = replicas(partition);
+            Iterator<String> from = difference(present, place.target(), place).iterator();
+            Iterator<String> to = difference(place.target(), present, place).iterator();
+            while (from.hasNext() || to.hasNext()) {
+                Optional<String> receiver = next(to);
+                OptionalInt percent = percent(partition, receiver);
+                moves.add(new Move(partition, next(from), receiver, percent));
+            }
+        }
+        return moves;
+    }
 
     /** The number of partitions with fewer voters that are up than their target has nodes. */
     public long underReplicated() {
@@ -149,6 +149,12 @@ public final class ClusterView {
                                                         != place.target().contains(node))
                                 .thenComparing(Comparator.naturalOrder()))
                 .toList();
+    }
+
+    private OptionalInt percent(int partition, Optional<String> learner) {
+        Optional<Integer> share =
+                lead(partition).flatMap(lead -> learner.map(lead.learners()::get));
+        return share.map(OptionalInt::of).orElse(OptionalInt.empty());
     }
 
     private static Optional<String> next(Iterator<String> nodes) {

@@ -131,7 +131,9 @@ final class Supply {
                         snapshot.getFlowControlSequenceNumber());
         if (snapshot.getTerm() == term && matched.containsKey(receiver)) {
             long known = matched.get(receiver);
-            if (sendBehind(receiver, snapshot.getTerm(), head.behind(known, 0))) {
+            // The member may have everything, of which the Majority has not told the library yet.
+            if (known < tail.durableIndex()
+                    && sendBehind(receiver, snapshot.getTerm(), head.behind(known, 0))) {
                 return;
             }
         }

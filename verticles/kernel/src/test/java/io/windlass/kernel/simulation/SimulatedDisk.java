@@ -62,7 +62,6 @@ public final class SimulatedDisk implements Disk {
         SYNC
     }
 
-    /** The amount of free space. */
     public enum Space {
         ENOUGH,
         /** No space for new or growing files; a remainder is left for small ones. */
@@ -71,7 +70,6 @@ public final class SimulatedDisk implements Disk {
     }
 
     /** Called before each change of the medium; may call {@link #crash} or {@link #kill}. */
-    @FunctionalInterface
     public interface StepHook {
         /** Receives the next step, for example {@code sync log/1/000001.log}. */
         void beforeStep(String what);
@@ -87,7 +85,6 @@ public final class SimulatedDisk implements Disk {
         space(noSpace ? Space.FULL : Space.ENOUGH);
     }
 
-    /** Says how much space there is from now on. */
     public void space(Space left) {
         space = left;
     }
@@ -97,7 +94,6 @@ public final class SimulatedDisk implements Disk {
         firstPart = bytes;
     }
 
-    /** All files, sorted. */
     public List<String> paths() {
         return List.copyOf(names.keySet());
     }
@@ -315,8 +311,11 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public void deleteTree(String directory) throws IOException {
- for (String path : List.copyOf(names.subMap(directory + "/", directory + "0").keySet())) { delete(path); }
-}
+        Set<String> below = names.subMap(directory + "/", directory + "0").keySet();
+        for (String path : List.copyOf(below)) {
+            delete(path);
+        }
+    }
 
     @Override
     public boolean hasRoom(long bytes) throws IOException {

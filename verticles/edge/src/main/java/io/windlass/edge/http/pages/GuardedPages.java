@@ -17,9 +17,6 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.partition.Reply;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -32,8 +29,6 @@ import java.util.function.Function;
 record GuardedPages(NodeStatus status, Callers callers) {
     /** No grant can name this system, so only scopes reach it. */
     private static final String CLUSTER = "cluster";
-
-    private static final String DRY_RUN = "dry_run";
 
     private static final Problem NOT_OWNER =
             Gate.forbidden("only a key of tenant 0 with the scope operate runs the cluster");
@@ -67,7 +62,7 @@ record GuardedPages(NodeStatus status, Callers callers) {
                 handlers,
                 "remove",
                 request -> status.cluster().remove(request.getParam("node", "")));
-        operate(handlers, "rebalance", this::rebalance);
+        operate(handlers, "rebalance", request -> RebalancePage.serve(status.cluster(), request));
         operate(handlers, "format", request -> status.raiseFormat());
     }
 
@@ -99,30 +94,6 @@ record GuardedPages(NodeStatus status, Callers callers) {
                                         Problem.statusOf(answer),
                                         () -> Responder.send(response, Reply.of(answer))))
                 .onFailure(bug -> Responder.fail(response, bug));
-    }
-
-    /** A misspelled dry run must not move anything. */
-    private Future<Answer> rebalance(HttpServerRequest request) {
-        for (Map.Entry<String, String> parameter : request.params()) {
-            if (!parameter.getKey().equals(DRY_RUN)
-                    || !List.of("true", "false").contains(parameter.getValue())) {
-                return Future.succeededFuture(
-                        new Malformed(
-                                FieldType.INVALID_FIELD,
-                                DRY_RUN,
-                                "the only parameter is dry_run, which is true or false"));
-            }
-        }
-        // No body is read; two bytes leave room for the {} of clients that always send one.
-        if (!Objects.requireNonNullElse(request.getHeader("Content-Length"), "0")
-                .matches("[0-2]")) {
-            return Future.succeededFuture(
-                    new Malformed(
-                            FieldType.INVALID_FIELD,
-                            DRY_RUN,
-                            "the request has no body: send ?dry_run=true in the address"));
-        }
-        return status.cluster().rebalance(request.params().getAll(DRY_RUN).contains("true"));
     }
 
     private void digest(HttpServerRequest request) {
