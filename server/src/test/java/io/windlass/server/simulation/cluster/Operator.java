@@ -176,9 +176,15 @@ final class Operator {
 
     /** Only the member on a lost disk goes before another one has taken its place. */
     private void check(int partition, ReplicaPlacement.Lead lead) {
-        Violation.unless(
-                lead.voters().size() >= votersMin - (accidents.losesDisks() ? 1 : 0),
-                () -> "placement: partition " + partition + " is left with " + lead.voters());
+        if (lead.voters().size() < votersMin - (accidents.losesDisks() ? 1 : 0)) {
+            String what = "placement: partition " + partition + " is left with " + lead.voters();
+            // The future that reports a lead would swallow an exception.
+            scheduler.after(
+                    0,
+                    () -> {
+                        throw new Violation(what);
+                    });
+        }
     }
 
     private void restartPlaced(NodeUnderTest node) {
