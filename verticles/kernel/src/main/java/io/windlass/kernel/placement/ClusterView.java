@@ -153,7 +153,7 @@ public final class ClusterView {
 
     private OptionalInt percent(int partition, Optional<String> learner) {
         Optional<Integer> share =
-                lead(partition).flatMap(lead -> learner.map(lead.learners()::get));
+                lead(partition).flatMap(lead -> learner.map(node -> lead.learners().get(node)));
         return share.map(OptionalInt::of).orElse(OptionalInt.empty());
     }
 

@@ -42,9 +42,10 @@ public record Placement(
     public static final Placement NONE = new Placement(0, "", 0, new TreeMap<>(), new TreeMap<>());
 
     /** The states in the order of their stored numbers. */
-private static final List<PlacedNode.State> STATES = List.of(PlacedNode.State.ACTIVE, PlacedNode.State.LEAVING, PlacedNode.State.REMOVED);
+    private static final List<PlacedNode.State> STATES =
+            List.of(PlacedNode.State.ACTIVE, PlacedNode.State.LEAVING, PlacedNode.State.REMOVED);
 
-/** The place of a partition; empty if it does not exist. */
+    /** The place of a partition; empty if it does not exist. */
     public Optional<Assignment> of(int partition) {
         return Optional.ofNullable(partitions.get(partition));
     }
@@ -107,7 +108,8 @@ private static final List<PlacedNode.State> STATES = List.of(PlacedNode.State.AC
                         .text(cluster)
                         .u8(replicas)
                         .u8(nodes.size());
-        nodes.forEach((name, node) -> sink.text(name).text(node.zone()).u8(STATES.indexOf(node.state())));
+        nodes.forEach(
+                (name, node) -> sink.text(name).text(node.zone()).u8(STATES.indexOf(node.state())));
         List<String> names = List.copyOf(nodes.keySet());
         sink.u16(partitions.size());
         partitions.forEach(
@@ -127,9 +129,7 @@ private static final List<PlacedNode.State> STATES = List.of(PlacedNode.State.AC
                 new Placement(
                         source.u64(), source.text(), source.u8(), new TreeMap<>(), new TreeMap<>());
         for (int left = source.u8(); left > 0; left--) {
-            read.nodes.put(
-                    source.text(),
-                    new PlacedNode(source.text(), STATES.get(source.u8())));
+            read.nodes.put(source.text(), new PlacedNode(source.text(), STATES.get(source.u8())));
         }
         List<String> names = List.copyOf(read.nodes.keySet());
         for (int left = source.u16(); left > 0; left--) {

@@ -54,7 +54,6 @@ public final class SimulatedDisk implements Disk {
         this.entropy = entropy;
     }
 
-    /** The calls that can be made to fail. */
     public enum Operation {
         CREATE,
         REPLACE,
@@ -121,7 +120,6 @@ public final class SimulatedDisk implements Disk {
             return before;
         }
 
-        /** True if a byte of this range is damaged. */
         public boolean isDamaged(long from, long until) {
             return !damage.subMap(from, until).isEmpty();
         }
