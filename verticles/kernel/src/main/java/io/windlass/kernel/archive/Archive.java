@@ -139,6 +139,12 @@ public final class Archive implements Closeable {
                         new ArchivedTable(
                                 disk,
                                 filter -> files.filter(name + "-" + filter),
-                                () -> filterBytes / Math.max(1, tables.size())));
+                                this::filterShare));
+    }
+
+    /** Tables with small files keep to a small budget of their own, so they take no share. */
+    private long filterShare() {
+        long large = tables.values().stream().filter(ArchivedTable::hasLargeFiles).count();
+        return filterBytes / Math.max(1, large);
     }
 }

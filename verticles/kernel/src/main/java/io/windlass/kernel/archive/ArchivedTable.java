@@ -95,6 +95,10 @@ final class ArchivedTable {
         rowsInFiles += holding(file).count();
     }
 
+    boolean hasLargeFiles() {
+        return hasLargeFiles;
+    }
+
     private long budget() {
         long small = Math.max(SMALL_BUDGET_BYTES, rowsInFiles / ROWS_FOR_BYTE);
         return Math.min(filterBytes.getAsLong(), hasLargeFiles ? Long.MAX_VALUE : small);
