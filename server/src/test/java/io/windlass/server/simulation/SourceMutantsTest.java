@@ -30,8 +30,8 @@ public class SourceMutantsTest {
                             "results told before the commit",
                             new SourceMutant(
                                     RUN,
-                                    "builder.promise(new Stretch(promised, end));",
-                                    "new Stretch(promised, end).keep();"),
+                                    "builder.promise(new Stretch(outcomes, end));",
+                                    "new Stretch(outcomes, end).keep();"),
                             "I13"),
                     new Planted(
                             "a batch cut between two frames answers one command twice",

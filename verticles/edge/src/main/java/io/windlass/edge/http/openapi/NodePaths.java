@@ -39,13 +39,9 @@ final class NodePaths {
                                     "Lets the streams of an older token go on under this one")
                             .needs("previous")
                             .granted(DescribedPath.ANY_KEY),
-                    path(
-                                    "GET /v1/cluster",
-                                    "Reads the nodes, replicas, leaders and moves")
+                    path("GET /v1/cluster", "Reads the nodes, replicas, leaders and moves")
                             .granted("read"),
-                    path(
-                                    "POST /v1/cluster/rebalance",
-                                    "Spreads the replicas evenly over the nodes")
+                    path("POST /v1/cluster/rebalance", "Spreads the replicas evenly over the nodes")
                             .answers(202, DescribedPath.JSON)
                             .may("dry_run")
                             .granted("operate"),
