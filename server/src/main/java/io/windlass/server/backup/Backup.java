@@ -17,13 +17,11 @@ import io.windlass.server.progress.ProgressBar;
 import io.windlass.server.settings.SettingsException;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -212,9 +210,7 @@ public final class Backup extends Subcommand {
                         .put("partitions", parts.size())
                         .put("frames", parts.stream().mapToLong(CopiedPartition::frames).sum())
                         .put("bytes", made.manifest().bytes())
-                        .put(
-                                "seconds",
-                                BigDecimal.valueOf(seconds).setScale(3, RoundingMode.HALF_UP))
+                        .put("seconds", BigDecimal.valueOf(Math.round(seconds * 1_000), 3))
                         .put(
                                 "snapshots",
                                 parts.stream().filter(part -> part.snapshot().isPresent()).count())
@@ -228,7 +224,7 @@ public final class Backup extends Subcommand {
     private void list(Repository repository) throws IOException {
         TextTable table = new TextTable("ID", "CLUSTER", "BYTES", "LAST EVENT");
         List<String> ids = new ArrayList<>(repository.ids());
-        Collections.reverse(ids);
+        ids.sort(String::compareTo);
         for (String one : ids) {
             JsonObject row = new JsonObject().put("id", one);
             try {
