@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a cluster's nodes.
@@ -90,6 +91,12 @@ public record PeerConfig(
                     "peers.nodes has more than "
                             + REPLICAS_MAX
                             + " nodes: set peers.replicas, for example to 3");
+        }
+        if (replicas > 0 && replicas < nodes.size()) {
+            LoggerFactory.getLogger(PeerConfig.class)
+                    .warn(
+                            "peers.replicas is below the number of nodes, which is not for"
+                                    + " production: a node cannot read partitions that it lacks");
         }
         String zone = settings.text(Setting.NODE_ZONE);
         if (!zone.isEmpty() && !NAME.matcher(zone).matches()) {
