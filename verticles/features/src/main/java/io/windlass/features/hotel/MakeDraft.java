@@ -63,7 +63,9 @@ record MakeDraft(
         return selling.full(stay.rooms())
                 .map(MakeDraft::soldOut)
                 .orElseGet(
-                        () -> Outcome.logged(new ReservationDrafted(key, this, selling.prices())));
+                        () ->
+                                state.nights.packedAnd(
+                                        new ReservationDrafted(key, this, selling.prices())));
     }
 
     private static Outcome<Hotels> soldOut(Offer night) {

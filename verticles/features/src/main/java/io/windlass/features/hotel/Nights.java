@@ -2,6 +2,7 @@ package io.windlass.features.hotel;
 
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.time.LocalDate;
@@ -26,8 +27,12 @@ final class Nights {
     private final Records<Night.Id, Night> single;
     private final Records<Integer, Packing> packing;
 
-    /** The only row of its table, which says that events write blocks. */
-    record Packing(int key) {
+    /**
+     * The only row of its table, which says that events write blocks.
+     *
+     * @param since the sequence of the first event of format 3
+     */
+    record Packing(int key, long since) {
         static final RecordTable<Integer, Packing> ROWS =
                 RecordTable.of("hotel-night-packing", Integer.class, Packing.class);
     }
@@ -40,6 +45,20 @@ final class Nights {
 
     boolean isPacking() {
         return packing.count() > 0;
+    }
+
+    /** Whether the partition followed the rules of format 3 at the event {@code sequence}. */
+    boolean wasPacking(long sequence) {
+        return packing.find(0).filter(row -> row.since() < sequence).isPresent();
+    }
+
+    /** Logs {@code event}, behind the first {@link NightsPacked} unless an upgrade is under way. */
+    Outcome<Hotels> packedAnd(HotelEvent event) {
+        return isPacking()
+                ? Outcome.logged(event)
+                : new Outcome.Logged<>(
+                        List.of(new NightsPacked(new PackNights(List.of())), event),
+                        List.of(event));
     }
 
     boolean isSingle(Night.Id id) {
@@ -70,7 +89,6 @@ final class Nights {
      * Called by events only.
      */
     void reset(int roomType, LocalDate from, LocalDate to) {
-        pack(List.of());
         change(roomType, from, to, night -> night.with(Night.Terms.USUAL));
         for (LocalDate date = from; date.isBefore(to); ) {
             NightBlock block = block(new Night.Id(roomType, date));
@@ -82,8 +100,10 @@ final class Nights {
     }
 
     /** Starts the use of blocks, and moves some single nights there. Called by events only. */
-    void pack(List<Night.Id> ids) {
-        packing.put(new Packing(0));
+    void pack(List<Night.Id> ids, long sequence) {
+        if (!isPacking()) {
+            packing.put(new Packing(0, sequence));
+        }
         put(ids.stream().flatMap(id -> single.find(id).stream()).toList());
     }
 

@@ -5,12 +5,15 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 
-/** Single nights moved into blocks, where all later events write theirs. */
+/**
+ * Single nights moved into blocks, where all later events write theirs. Later drafts also get ids
+ * that a restore cannot repeat.
+ */
 @Message(value = 0x068F, format = 3)
 record NightsPacked(PackNights cause) implements HotelEvent {
     @Override
     public void evolve(Hotels state, Moment moment) {
-        state.nights.pack(cause.ids());
+        state.nights.pack(cause.ids(), moment.sequence());
     }
 
     @Override

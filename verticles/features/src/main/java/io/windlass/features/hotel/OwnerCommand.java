@@ -152,12 +152,7 @@ sealed interface OwnerCommand extends HotelCommand {
                 }
                 nights += change.nightCount();
             }
-            HotelEvent changed = new OwnerEvent.InventoryChanged(this, nights);
-            return state.nights.isPacking()
-                    ? Outcome.logged(changed)
-                    : new Outcome.Logged<>(
-                            List.of(new NightsPacked(new PackNights(List.of())), changed),
-                            List.of(changed));
+            return state.nights.packedAnd(new OwnerEvent.InventoryChanged(this, nights));
         }
     }
 
@@ -186,7 +181,7 @@ sealed interface OwnerCommand extends HotelCommand {
                             .count();
             return nights == 0
                     ? Outcome.answered(Answer.done(new OwnerEvent.Changed(id.hotel(), 0)))
-                    : Outcome.logged(new OwnerEvent.InventoryReset(this, (int) nights));
+                    : state.nights.packedAnd(new OwnerEvent.InventoryReset(this, (int) nights));
         }
     }
 

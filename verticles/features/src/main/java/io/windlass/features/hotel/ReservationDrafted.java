@@ -1,5 +1,6 @@
 package io.windlass.features.hotel;
 
+import io.windlass.base.wire.Hashes;
 import io.windlass.features.hotel.Reservation.Status;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
@@ -28,7 +29,7 @@ record ReservationDrafted(Optional<CommandId> key, MakeDraft draft, List<Reserva
         RoomType.Id type = new RoomType.Id(draft.tenant(), stay.hotelId(), stay.roomType());
         state.put(
                 new Reservation(
-                        id(moment),
+                        id(state, moment),
                         moment.sequence(),
                         hotel.number(),
                         state.roomTypes.find(type).orElseThrow().number(),
@@ -43,7 +44,7 @@ record ReservationDrafted(Optional<CommandId> key, MakeDraft draft, List<Reserva
 
     @Override
     public Answer answer(Hotels state, Moment moment) {
-        Reservation.Id id = id(moment);
+        Reservation.Id id = id(state, moment);
         long total = Reservation.total(nights, draft.stay().rooms());
         return Answer.created(
                 HotelDocuments.draft(id, total, nights, end(moment), state.money(id), moment));
@@ -54,8 +55,14 @@ record ReservationDrafted(Optional<CommandId> key, MakeDraft draft, List<Reserva
         return key.<Command<Hotels>>map(id -> new MakeDraftOnce(id, draft)).orElse(draft);
     }
 
-    private Reservation.Id id(Moment moment) {
-        return Reservation.Id.of(draft.tenant(), draft.stay().hotelId(), moment.sequence());
+    /** A restored node gives out sequences again, so format 3 mixes the time into the id. */
+    private Reservation.Id id(Hotels state, Moment moment) {
+        long sequence = moment.sequence();
+        long number =
+                state.nights.wasPacking(sequence)
+                        ? Hashes.mix(sequence) ^ moment.timeNanos()
+                        : sequence;
+        return Reservation.Id.of(draft.tenant(), draft.stay().hotelId(), number);
     }
 
     private long end(Moment moment) {

@@ -1,6 +1,7 @@
 package io.windlass.features.hotel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.field.FieldType;
@@ -26,6 +27,14 @@ class HotelTest {
                 "sold-out {\"date\":\"2027-03-03\",\"rooms_left\":0}",
                 house.draft("2027-03-02", "2027-03-05"));
         assertTrue(house.draft(FIRST, THIRD).startsWith("h1:"), "a free room is not sold");
+    }
+
+    @Test
+    void aDraftAfterARestoreDoesNotGetTheIdOfALostOne() {
+        House restored = House.with(2, "1000", "alice");
+        restored.called().pass(Duration.ofSeconds(1));
+
+        assertNotEquals(house.draft(FIRST, THIRD), restored.draft(FIRST, THIRD));
     }
 
     @Test

@@ -82,7 +82,10 @@ class PastStaysTest {
 
     @Test
     void nightsOfFormatTwoMoveIntoBlocksUnchanged() {
-        house.pay(house.draft("2027-03-01", "2027-04-05"), "ann");
+        house.live().fallBack(true);
+        String id = house.draft("2027-03-01", "2027-04-05", "idempotency_key", "k");
+        house.pay(id, "ann");
+        house.live().fallBack(false);
         assertEquals(List.of(), house.committed().nights.unpacked());
         rate("2027-03-01", "2027-03-03", "90.00");
         assertEquals(33, house.committed().nights.unpacked().size());
@@ -92,6 +95,7 @@ class PastStaysTest {
 
         assertEquals(List.of(), house.committed().nights.unpacked());
         assertEquals(before, desk("2027-02-27"));
+        assertEquals(id, house.draft("2027-03-01", "2027-04-05", "idempotency_key", "k"));
     }
 
     @Seeds(3)
