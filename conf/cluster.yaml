@@ -21,7 +21,7 @@ peers:
 http:               # every node serves every request, so clients or a load balancer may use any node
   host: 127.0.0.1   # 0.0.0.0 for remote clients, which requires API keys
   port: 8080
-  keys: []          # API keys, as --new-key prints them; the same on all nodes
+  keys: []          # API keys, as windlass serve --new-key prints them; the same on all nodes
 
 data:
   dir: /var/lib/windlass   # on a local disk; a node with an empty directory replicates all data

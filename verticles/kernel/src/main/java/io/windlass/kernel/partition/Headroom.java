@@ -94,7 +94,7 @@ public record Headroom(String part, boolean hasLogRoom, DiskPressure disk, Fill 
     private Shortage memory(String state) {
         return new Shortage(
                 Shortage.MEMORY,
-                "the memory for the tables of "
+                "one partition's share of the memory for the tables of "
                         + part
                         + " "
                         + state

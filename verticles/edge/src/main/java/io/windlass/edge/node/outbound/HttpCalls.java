@@ -1,6 +1,5 @@
 package io.windlass.edge.node.outbound;
 
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -11,10 +10,12 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -28,9 +29,9 @@ public final class HttpCalls {
 
     private final Vertx node;
     private final EgressSettings settings;
-    private Optional<Client> client = Optional.empty();
+    private Optional<CompletableFuture<Client>> client = Optional.empty();
 
-    private record Client(Context loop, Egress egress) {}
+    private record Client(ContextInternal loop, Egress egress) {}
 
     /** Makes calls for {@code node}, until that is closed. */
     public HttpCalls(Vertx node, EgressSettings settings) {
@@ -42,39 +43,53 @@ public final class HttpCalls {
      * The client, made at the first call. It has an event loop of its own, because a receiver that
      * fails every TLS handshake would keep the loop of a partition busy.
      */
-    private synchronized Client client() {
+    private synchronized CompletableFuture<Client> client() {
         if (client.isEmpty()) {
-            Vertx own =
-                    Vertx.vertx(
-                            new VertxOptions()
-                                    .setPreferNativeTransport(true)
-                                    .setEventLoopPoolSize(1));
-            ((VertxInternal) node).addCloseHook(closed -> own.close().onComplete(closed));
-            Egress egress =
-                    new Egress(
-                            own,
-                            settings,
-                            new HttpClientOptions()
-                                    .setConnectTimeout(CONNECT_MILLIS)
-                                    .setDecompressionSupported(false),
-                            new PoolOptions()
-                                    .setHttp1MaxSize(CONNECTIONS_MAX)
-                                    .setMaxWaitQueueSize(WAITING_MAX));
+            // Vert.x warns of an instance that is made on the thread of another.
             client =
-                    Optional.of(new Client(((VertxInternal) own).createEventLoopContext(), egress));
+                    Optional.of(
+                            CompletableFuture.supplyAsync(
+                                    this::open, task -> new Thread(task, "outbound").start()));
         }
         return client.get();
+    }
+
+    private Client open() {
+        VertxInternal own =
+                (VertxInternal)
+                        Vertx.vertx(
+                                new VertxOptions()
+                                        .setPreferNativeTransport(true)
+                                        .setEventLoopPoolSize(1));
+        try {
+            ((VertxInternal) node).addCloseHook(closed -> own.close().onComplete(closed));
+        } catch (IllegalStateException nodeHasStopped) {
+            own.close();
+            throw nodeHasStopped;
+        }
+        Egress egress =
+                new Egress(
+                        own,
+                        settings,
+                        new HttpClientOptions()
+                                .setConnectTimeout(CONNECT_MILLIS)
+                                .setDecompressionSupported(false),
+                        new PoolOptions()
+                                .setHttp1MaxSize(CONNECTIONS_MAX)
+                                .setMaxWaitQueueSize(WAITING_MAX));
+        return new Client(own.createEventLoopContext(), egress);
     }
 
     /** Passes the result to {@code onResult} on the caller's context. */
     void send(HttpCall call, Consumer<CallResult> onResult) {
         Promise<CallResult> result = ((VertxInternal) node).promise();
-        Client outbound = client();
-        outbound.loop.runOnContext(
-                nothing ->
-                        Future.succeededFuture()
-                                .compose(any -> send(outbound.egress, call))
-                                .onComplete(result));
+        Future.fromCompletionStage(client())
+                .compose(
+                        outbound ->
+                                outbound.loop
+                                        .succeededFuture()
+                                        .compose(on -> send(outbound.egress, call)))
+                .onComplete(result);
         result.future()
                 .otherwise(failure -> CallResult.failed(describe(failure)))
                 .onSuccess(onResult::accept);
