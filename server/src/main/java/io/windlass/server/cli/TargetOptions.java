@@ -53,9 +53,17 @@ public final class TargetOptions {
             description = "the PEM file that verifies a node with TLS (WINDLASS_CACERT)")
     private Optional<Path> authority = Optional.empty();
 
+    @Option(
+            names = "--settings",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description =
+                    "the settings that have the node's address, in place of conf/windlass.yaml")
+    private Optional<Path> file = Optional.empty();
+
     /** Whether the command line itself names the node. */
     public boolean isGiven() {
-        return target.isPresent();
+        return target.isPresent() || file.isPresent();
     }
 
     /** Creates a client of the node, which is closed with the terminal. */
@@ -99,11 +107,14 @@ public final class TargetOptions {
         }
     }
 
-    private static String local(Terminal terminal) {
+    private String local(Terminal terminal) {
         Settings settings;
         try {
-            settings = SettingsReader.ofVerb(Optional.empty(), terminal.variables(), Map.of());
+            settings = SettingsReader.ofVerb(file, terminal.variables(), Map.of());
         } catch (SettingsException unreadable) {
+            if (file.isPresent()) {
+                throw unreadable;
+            }
             // The settings of an installed node may hold secrets, so most users cannot read them.
             String port = Setting.HTTP_PORT.variable();
             return "127.0.0.1:" + terminal.variable(port).orElse(Setting.HTTP_PORT.defaultValue());

@@ -112,9 +112,17 @@ public final class SettingsReader {
             JsonNode root = new YAMLMapper().readTree(file.toFile());
             take("", root, file);
         } catch (IOException e) {
-            throw new SettingsException("cannot read " + file + ": " + e.getMessage());
+            throw new SettingsException("cannot read " + file + ": " + inOneLine(e.getMessage()));
         }
         return this;
+    }
+
+    /** The parser's message without the lines that it quotes, which may hold a secret. */
+    private static String inOneLine(String message) {
+        return message.replaceAll("\n in '[^']*', (line \\d+, column \\d+):", " ($1)")
+                .replaceAll("\n .*", "")
+                .strip()
+                .replace("\n", ", ");
     }
 
     /**

@@ -46,6 +46,20 @@ class SettingsReaderTest {
     }
 
     @Test
+    void aTabIsReportedInOneLineWithItsPlaceAndWithoutTheSecret(@TempDir Path directory)
+            throws IOException {
+        Path file = Files.writeString(directory.resolve("a.yaml"), "s3:\n\tsecret: hunter2\n");
+
+        String message =
+                assertThrows(SettingsException.class, () -> new SettingsReader().file(file))
+                        .getMessage();
+
+        assertTrue(
+                message.matches(".*TAB.*line 2, column 1.*") && !message.contains("hunter2"),
+                message);
+    }
+
+    @Test
     void aMisspeltSettingIsAnError() {
         for (String variable : List.of("WINDLASS_PORT", "WINDLASS_HTTP_PROT", "WINDLASS_SERVICE")) {
             Map<String, String> variables = Map.of(variable, "8080");
