@@ -206,9 +206,11 @@ final class LogThinning<S> {
             parts.log.forgetBefore(first.segment());
             world.partitionLoop()
                     .execute(
-                            () ->
-                                    lookup.forgetBefore(
-                                            first.segment(), () -> tidy(strays.iterator(), kept)));
+                            () -> {
+                                lookup.forgetBefore(
+                                        first.segment(), () -> tidy(strays.iterator(), kept));
+                                observer.logEnded(lookup.oldest(), 0);
+                            });
         }
 
         private void tidy(Iterator<String> strays, KeptFiles kept) {
