@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.vertx.core.Vertx;
 import net.openhft.chronicle.bytes.Bytes;
 import org.commonmark.parser.Parser;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import walls.broken.kernel.KnowsTheEdge;
 
 /** Base that knows a higher layer, whence a cycle of packages, and libraries out of place. */
@@ -20,4 +21,5 @@ public record KnowsAll(
         HazelcastInstance hazelcast,
         Parser markdown,
         SnappyDecompressor snappy,
+        AwsCredentials s3,
         Pattern regex) {}
