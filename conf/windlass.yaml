@@ -170,7 +170,7 @@ groups:
     days: auto      # retention of the log; 0: unlimited. auto: 30, but unlimited in a data directory
                     # that an earlier version created
   queue:
-    partitions: 1   # logs of the message queue, each topic in one log; fixed at first use
+    partitions: 1   # logs of the message queue, over which topics spread; fixed at first use
 
 inbox:
   commands: 32768   # maximum commands in flight in each partition; above it 503 with Retry-After

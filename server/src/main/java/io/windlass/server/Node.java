@@ -13,6 +13,7 @@ import io.windlass.edge.node.hosting.LoopLag;
 import io.windlass.edge.node.hosting.NodeResources;
 import io.windlass.edge.node.hosting.Pinning;
 import io.windlass.edge.node.routing.NodeService;
+import io.windlass.edge.node.routing.Relays;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.server.backup.NodeStorage;
@@ -109,10 +110,14 @@ final class Node {
         service.whenMissing(partitions::foundMissing);
         peers.ifPresent(
                 others -> {
-                    service.join(others, features, partitions::partition);
+                    service.join(
+                            others,
+                            features,
+                            partitions::partition,
+                            new Relays.Budget(config.memory().pool(MemoryPart.REPLIES)));
                     others.whenUnknown(partitions::spokenTo);
                 });
-        live.join(service, features);
+        live.join(service, features, partitions);
         live.register(registry);
         OutboundWiring out = new OutboundWiring(vertx, service, features, config.access().egress());
         this.access = new NodeAccess(config, out, registry);

@@ -6,8 +6,8 @@ import io.windlass.edge.listener.Address;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
-import io.windlass.server.replica.ReplicaStatus;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,22 +30,22 @@ public record Leaders(NodePartitions partitions, PartitionGroup money, Map<Strin
     /** The epoch is the sum of all terms; terms only rise, so it orders the maps. */
     @Override
     public Optional<Moved> now() {
-        List<ReplicaStatus> standings = partitions.standings(money);
-        if (standings.isEmpty()) {
-            return Optional.empty();
-        }
+        Map<Integer, Long> terms = new HashMap<>();
+        partitions
+                .standings()
+                .forEach(standing -> terms.put(standing.partition(), (long) standing.term()));
         List<Moved.Place> places = new ArrayList<>();
         long epoch = 0;
-        for (int i = 0; i < standings.size(); i++) {
-            ReplicaStatus standing = standings.get(i);
-            Optional<Address> leader = standing.leader().map(nodes::get);
+        for (int i = 0; i < money.partitions(); i++) {
+            int number = money.first() + i;
+            Optional<Address> leader = partitions.leader(number).map(nodes::get);
             if (leader.isEmpty()) {
                 return Optional.empty();
             }
-            int first = Slots.first(i, standings.size());
-            int last = Slots.first(i + 1, standings.size()) - 1;
+            int first = Slots.first(i, money.partitions());
+            int last = Slots.first(i + 1, money.partitions()) - 1;
             places.add(new Moved.Place(first, last, leader.get().port(), leader.get().host()));
-            epoch += standing.term();
+            epoch += Math.max(terms.getOrDefault(number, 0L), partitions.cluster().term(number));
         }
         return Optional.of(new Moved(epoch, places));
     }

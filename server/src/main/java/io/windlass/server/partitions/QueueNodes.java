@@ -3,12 +3,11 @@ package io.windlass.server.partitions;
 import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.edge.kafkawire.WireNodes;
 import io.windlass.edge.listener.Address;
+import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
-import io.windlass.server.replica.ReplicaStatus;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,13 +58,24 @@ public record QueueNodes(
         if (here == null) {
             return Optional.empty();
         }
-        List<Node> leaders = new ArrayList<>(Collections.nCopies(group.partitions(), here));
-        for (ReplicaStatus status : partitions.standings(group)) {
-            status.leader()
-                    .map(byName::get)
-                    .ifPresent(leader -> leaders.set(status.partition() - group.first(), leader));
+        List<Log> logs = new ArrayList<>();
+        for (int partition : group.numbers()) {
+            Optional<PartitionVerticle> log = partitions.partition(partition);
+            List<String> replicas = log.map(PartitionVerticle::replicas).orElse(List.of(self));
+            logs.add(
+                    new Log(
+                            log.flatMap(one -> one.leadership().leader().node())
+                                    .map(byName::get)
+                                    .orElse(here),
+                            numbers(replicas),
+                            numbers(replicas.stream().filter(byName::containsKey).toList())));
         }
-        return Optional.of(new Reachable(all, leaders));
+        return Optional.of(new Reachable(all, logs));
+    }
+
+    private List<Integer> numbers(List<String> nodes) {
+        List<String> names = addresses.keySet().stream().sorted().toList();
+        return nodes.stream().filter(names::contains).map(name -> names.indexOf(name) + 1).toList();
     }
 
     private static Map<String, Address> addresses(NodeConfig config) {

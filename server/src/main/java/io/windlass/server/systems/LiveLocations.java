@@ -5,7 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerLink;
 import io.windlass.edge.external.kafka.KafkaTrails;
-import io.windlass.edge.locations.TrailPeers;
+import io.windlass.edge.locations.PlacedTrails;
 import io.windlass.edge.locations.TrailStore;
 import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.edge.node.routing.NodeService;
@@ -17,6 +17,7 @@ import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.spi.locations.Trails;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.Systems;
+import io.windlass.server.partitions.NodePartitions;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -29,7 +30,8 @@ public final class LiveLocations {
     private final Vertx vertx;
     private final Engines engines;
     private final IntFunction<ReplicaLink> links;
-    private final Optional<TrailStore> trails;
+    private final Histories histories;
+    private final Optional<PlacedTrails> trails;
     private final Optional<KafkaTrails> topic;
 
     /**
@@ -51,23 +53,14 @@ public final class LiveLocations {
         this.vertx = vertx;
         this.engines = engines;
         this.links = links;
+        this.histories = new Histories(config, vertx, links);
         boolean isOn = config.systems().has(Systems.Name.FRIENDS);
         int days = isOn ? config.friends().historyDays() : 0;
-        String node = config.peers().node();
-        List<String> others =
-                config.peers().names().stream().filter(name -> !name.equals(node)).toList();
         this.trails =
                 days == 0
                         ? Optional.empty()
                         : Optional.of(
-                                new TrailStore(
-                                        vertx,
-                                        new SystemClock(),
-                                        new TrailPeers(
-                                                links.apply(PeerLink.LOCATIONS.number()), others),
-                                        root.resolve(TrailStore.DIRECTORY),
-                                        days,
-                                        room));
+                                histories.open(root.resolve(TrailStore.DIRECTORY), days, room));
         this.topic =
                 config.kafka()
                         .filter(kafka -> isOn && !config.friends().topic().isEmpty())
@@ -82,7 +75,7 @@ public final class LiveLocations {
     /** Registers the meters in {@code registry}. */
     public void register(MeterRegistry registry) {
         LiveMeters.register(registry);
-        trails.ifPresent(store -> store.meters().register(registry));
+        trails.ifPresent(store -> histories.meters().register(registry));
     }
 
     /** Creates the friends feature on top of these parts. */
@@ -94,7 +87,8 @@ public final class LiveLocations {
     }
 
     /** Starts routing signals between clients and partitions. */
-    public void join(NodeService service, List<Feature<?>> features) {
+    public void join(NodeService service, List<Feature<?>> features, NodePartitions partitions) {
+        histories.follow(partitions);
         SignalRoutes.Network network =
                 new SignalRoutes.Network(
                         config.peers().node(),
@@ -107,7 +101,7 @@ public final class LiveLocations {
     /** Flushes the queued locations and closes the files. */
     public Future<Void> stop() {
         Future<Void> sent = topic.map(KafkaTrails::close).orElse(Future.succeededFuture());
-        Future<Void> written = trails.map(TrailStore::close).orElse(Future.succeededFuture());
+        Future<Void> written = trails.map(PlacedTrails::close).orElse(Future.succeededFuture());
         return Future.join(sent, written).mapEmpty();
     }
 }

@@ -63,7 +63,13 @@ public final class NodeMetrics {
             return;
         }
         ClusterPeers nodes =
-                config.peers().neighbours(links, () -> partitions.leader(GroupKind.METRICS));
+                config.peers()
+                        .neighbours(links, () -> partitions.leader(GroupKind.METRICS))
+                        .placedOn(
+                                () ->
+                                        FileHolders.of(
+                                                partitions.cluster(),
+                                                config.groups().of(GroupKind.METRICS).first()));
         Metrics metrics =
                 new Metrics(
                         vertx,

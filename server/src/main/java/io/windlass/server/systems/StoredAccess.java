@@ -43,7 +43,7 @@ final class StoredAccess implements KeyLog {
 
     @Override
     public Optional<KeyRing> ring() {
-        if (!service.isOpen()) {
+        if (!service.knows(feature)) {
             return Optional.empty();
         }
         KeyRing ring = service.shared(KeyRing.class);

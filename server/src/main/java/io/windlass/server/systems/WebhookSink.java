@@ -7,14 +7,12 @@ import io.windlass.edge.node.routing.NodeService;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.webhooks.Subscribers;
 import io.windlass.features.webhooks.WebhooksFeature;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.EventSink;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +32,7 @@ final class WebhookSink implements EventSink {
      * crash right after the first subscription, and keeps history from a webhook for {@code *} that
      * is older than these events.
      */
-    private static final long FIRST_LOOK_BACK_NANOS = 60_000_000_000L;
+    static final long FIRST_LOOK_BACK_NANOS = 60_000_000_000L;
 
     private final NodeService service;
     private final WebhooksFeature webhooks;
@@ -111,20 +109,8 @@ final class WebhookSink implements EventSink {
             LongConsumer onKnown,
             Runnable onFailure) {
         long[] sequence = {noted};
-        Question<S> question =
-                (committed, now) ->
-                        new Finding.Traced<>(
-                                log -> {
-                                    long start =
-                                            noted > 0
-                                                    ? sinceNanos
-                                                    : Math.max(
-                                                            sinceNanos,
-                                                            now.timeNanos()
-                                                                    - FIRST_LOOK_BACK_NANOS);
-                                    sequence[0] = Math.max(noted, log.until(start - 1));
-                                    return state -> new Finding.Found<>(Answer.done(out -> {}));
-                                });
+        BoundLookup<S> question =
+                new FindStart<S>(sinceNanos, noted).into(found -> sequence[0] = found);
         service.run(
                 feature,
                 partitions -> new Plan.Ask<>(Map.of(index, question), Plan.Done::new),

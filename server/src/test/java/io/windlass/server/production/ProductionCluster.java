@@ -94,7 +94,16 @@ public final class ProductionCluster implements AutoCloseable {
 
     /** Starts all nodes with every port of this build, and waits until they are ready. */
     public void start() throws IOException {
-        start(launch -> launch.with("queue.port=" + kafkaPort).with("groups.queue.partitions=3"));
+        start(launch -> withKafka(launch));
+    }
+
+    /** Like {@link #start()}, with two replicas of each partition, so that one node lacks it. */
+    public void startPlaced() throws IOException {
+        start(launch -> withKafka(launch).with("peers.replicas=2"));
+    }
+
+    private Launch withKafka(Launch launch) {
+        return launch.with("queue.port=" + kafkaPort).with("groups.queue.partitions=3");
     }
 
     /** Starts all nodes with changed settings or another build, and waits until they are ready. */

@@ -56,7 +56,7 @@ class ProductionIT {
     @BeforeAll
     static void start() throws Exception {
         cluster = new ProductionCluster(directory);
-        cluster.start();
+        cluster.startPlaced();
         // The first request to a group may get 503 while all nodes create it.
         for (MainFlow flow : List.of(MainFlow.LEADERBOARD, MainFlow.QUEUE, MainFlow.METRICS)) {
             flow.runToEnd(cluster.client(1, ProductionCluster.OPERATOR), "first");

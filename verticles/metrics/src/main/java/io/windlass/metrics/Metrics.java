@@ -24,6 +24,7 @@ import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.QueryRoom;
 import io.windlass.metrics.remote.ClusterPeers;
 import io.windlass.metrics.remote.RemoteOutputs;
+import io.windlass.metrics.remote.SampleHolding;
 import io.windlass.metrics.scrape.Scrape;
 import io.windlass.metrics.scrape.ScrapeClient;
 import io.windlass.metrics.scrape.Scraper;
@@ -61,6 +62,7 @@ public final class Metrics {
     private final WorkerExecutor writer;
     private final StoreRun run;
     private final ClusterPeers nodes;
+    private final SampleHolding holding;
     private final ApiForwarder forwarder;
     private final RemoteOutputs onward;
     private volatile List<TopicReader> readers = List.of();
@@ -91,7 +93,8 @@ public final class Metrics {
             boolean isLegacy) {
         this.vertx = vertx;
         this.nodes = goals.nodes();
-        this.forwarder = new ApiForwarder(vertx, nodes);
+        this.holding = new SampleHolding(nodes, directory);
+        this.forwarder = new ApiForwarder(vertx, holding);
         SampleRoom room = new SampleRoom(budgets.series(), budgets.hasDiskRoom());
         this.stores = new SampleStores(directory, budgets.seriesMax(), clock, room);
         this.metadata = new MetricMetadata(room.metadata());
@@ -99,7 +102,7 @@ public final class Metrics {
         this.write = new RemoteWrite(stores, metadata);
         this.writer = vertx.createSharedWorkerExecutor("samples", 2);
         this.run = new StoreRun(vertx, stores);
-        this.onward = new RemoteOutputs(vertx, goals, stores, clock);
+        this.onward = new RemoteOutputs(vertx, goals, holding, stores, clock);
         Context context = vertx.getOrCreateContext();
         Scraper.Surroundings around =
                 new Scraper.Surroundings(vertx, context, writer, stores, metadata, clock);
@@ -199,7 +202,7 @@ public final class Metrics {
                                 LOG.error(
                                         "samples are not replicated to other nodes: {}",
                                         "" + problem))
-                .onComplete(done -> readers.forEach(TopicReader::run))
+                .onComplete(done -> readers.forEach(reader -> reader.runWhile(holding::isHolder)))
                 .onComplete(
                         done ->
                                 scrapes.always(

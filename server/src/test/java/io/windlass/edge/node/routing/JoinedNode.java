@@ -107,7 +107,8 @@ final class JoinedNode implements AutoCloseable {
                 number ->
                         partitions.stream()
                                 .filter(one -> one.settings().number() == number)
-                                .findFirst());
+                                .findFirst(),
+                new Relays.Budget(new MemoryPool("replies", Integer.MAX_VALUE)));
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         HttpSettings settings = HttpSettings.of("127.0.0.1", 0);
         OpenConnections all = new OpenConnections();

@@ -9,6 +9,7 @@ public enum PeerLink {
     LOCATIONS(-1),
     SAMPLES(-2),
     METRICS_API(-3),
+    PARTITION_LOCATIONS(-6),
     PLACEMENT(-4),
     PLACEMENT_LOG(-5);
 

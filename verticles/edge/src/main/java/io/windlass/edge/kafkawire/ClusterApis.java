@@ -2,13 +2,12 @@ package io.windlass.edge.kafkawire;
 
 import io.windlass.edge.listener.Address;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.field.Read;
 import io.windlass.kernel.spi.queue.Broker;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
@@ -48,7 +47,13 @@ final class ClusterApis<S> {
                             WireSession session = call.session();
                             Address here = new Address(session.host(), session.port());
                             WireNodes.Node node = new WireNodes.Node(1, here);
-                            return new WireNodes.Reachable(List.of(node), List.of(node));
+                            return new WireNodes.Reachable(
+                                    List.of(node),
+                                    List.of(
+                                            new WireNodes.Log(
+                                                    node,
+                                                    List.of(node.number()),
+                                                    List.of(node.number()))));
                         });
     }
 
@@ -109,18 +114,17 @@ final class ClusterApis<S> {
 
     /** Creates the topics that a client writes to, as Kafka's automatic creation does. */
     private void make(WireCall call, List<String> names, List<String> missing) {
-        desk.submitAll(
+        desk.changeAll(
                 missing.stream()
                         .map(
                                 name ->
-                                        Read.good(
-                                                desk.broker()
-                                                        .putTopic(
-                                                                call.tenant(),
-                                                                name,
-                                                                Optional.empty(),
-                                                                Optional.empty(),
-                                                                Optional.empty())))
+                                        desk.broker()
+                                                .putTopic(
+                                                        call.tenant(),
+                                                        name,
+                                                        Optional.empty(),
+                                                        Optional.empty(),
+                                                        Optional.empty()))
                         .toList(),
                 replies -> call.record(missing, replies, () -> find(call, names, false)));
     }
@@ -158,26 +162,28 @@ final class ClusterApis<S> {
 
     private MetadataResponseTopic topic(
             WireCall call, Broker.TopicTerms topic, WireNodes.Reachable there) {
-        int leader = there.leader(desk.broker().route(call.tenant(), topic.name())).number();
-        List<Integer> replicas = there.all().stream().map(WireNodes.Node::number).toList();
-        return new MetadataResponseTopic()
-                .setName(topic.name())
-                .setPartitions(
-                        IntStream.range(0, topic.partitions())
-                                .mapToObj(
-                                        partition ->
-                                                new MetadataResponsePartition()
-                                                        .setPartitionIndex(partition)
-                                                        .setLeaderId(leader)
-                                                        .setLeaderEpoch(0)
-                                                        .setReplicaNodes(replicas)
-                                                        .setIsrNodes(replicas))
-                                .toList());
+        List<MetadataResponsePartition> partitions = new ArrayList<>();
+        for (int partition = 0; partition < topic.partitions(); partition++) {
+            WireNodes.Log log =
+                    there.log(
+                            desk.broker()
+                                    .route(
+                                            call.tenant(),
+                                            new Broker.NamedPartition(topic.name(), partition)));
+            partitions.add(
+                    new MetadataResponsePartition()
+                            .setPartitionIndex(partition)
+                            .setLeaderId(log.leader().number())
+                            .setLeaderEpoch(0)
+                            .setReplicaNodes(log.replicas())
+                            .setIsrNodes(log.live()));
+        }
+        return new MetadataResponseTopic().setName(topic.name()).setPartitions(partitions);
     }
 
     private void coordinator(WireCall call) {
         String group = call.data(FindCoordinatorRequestData.class).key();
-        WireNodes.Node leader = nodes(call).leader(desk.broker().route(call.tenant(), group));
+        WireNodes.Node leader = nodes(call).log(desk.broker().route(call.tenant(), group)).leader();
         call.answer(
                 new FindCoordinatorResponseData()
                         .setNodeId(leader.number())

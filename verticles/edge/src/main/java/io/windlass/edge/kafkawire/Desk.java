@@ -28,6 +28,26 @@ record Desk<S>(Feature<S> feature, Broker<S> broker, RunService service) {
         }
     }
 
+    /** Runs changes of topics side by side; each may take several steps. */
+    void changeAll(List<Verb.Intent<S>> intents, Consumer<List<Reply>> onReplies) {
+        Reply[] replies = new Reply[intents.size()];
+        int[] open = {replies.length};
+        if (intents.isEmpty()) {
+            onReplies.accept(List.of());
+        }
+        for (int i = 0; i < replies.length; i++) {
+            int index = i;
+            run(
+                    partitions -> new Plan.Execute<>(intents.get(index), Plan.Done::new),
+                    reply -> {
+                        replies[index] = reply;
+                        if (--open[0] == 0) {
+                            onReplies.accept(List.of(replies));
+                        }
+                    });
+        }
+    }
+
     void submit(Verb.Intent<S> intent, Consumer<Reply> onReply) {
         submitAll(List.of(Read.good(intent)), replies -> onReply.accept(replies.get(0)));
     }

@@ -2,7 +2,6 @@ package io.windlass.edge.kafkawire;
 
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.Read;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
 import java.util.List;
@@ -227,8 +226,8 @@ final class TopicApis<S> {
                 names.add(all.get(i));
             }
         }
-        desk.submitAll(
-                open.stream().map(item -> Read.good(intent.apply(item))).toList(),
+        desk.changeAll(
+                open.stream().map(intent).toList(),
                 replies -> {
                     for (int i = 0; i < replies.size(); i++) {
                         teller.accept(open.get(i), WireErrors.of(replies.get(i).answer()));

@@ -36,12 +36,15 @@ final class WireApis {
     /** Finds the APIs of the feature that has topics. */
     static WireApis of(List<Feature<?>> features, RunService service, WireNodes nodes) {
         Feature<?> feature =
-                features.stream().filter(one -> one.broker().isPresent()).findFirst().orElseThrow();
+                features.stream()
+                        .filter(one -> one.broker(service).isPresent())
+                        .findFirst()
+                        .orElseThrow();
         return of(feature, service, nodes);
     }
 
     private static <S> WireApis of(Feature<S> feature, RunService service, WireNodes nodes) {
-        Desk<S> desk = new Desk<>(feature, feature.broker().orElseThrow(), service);
+        Desk<S> desk = new Desk<>(feature, feature.broker(service).orElseThrow(), service);
         MessageApis<S> messages = new MessageApis<>(desk);
         return new WireApis(
                 messages,

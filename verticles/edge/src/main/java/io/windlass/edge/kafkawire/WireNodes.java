@@ -17,17 +17,22 @@ public interface WireNodes {
     record Node(int number, Address address) {}
 
     /**
-     * The nodes that can be reached.
+     * A partition of the group.
      *
-     * @param leaders of the partitions of the group, in order; other nodes forward requests to them
+     * @param leader its leader; while none is known this node, which forwards requests
+     * @param replicas the broker ids of its replicas
+     * @param live those that can be reached
      */
-    record Reachable(List<Node> all, List<Node> leaders) {
-        Node leader(Route route) {
-            return leaders.get(route.partition(leaders.size()).orElseThrow());
+    record Log(Node leader, List<Integer> replicas, List<Integer> live) {}
+
+    /** The nodes that can be reached, and the partitions of the group in order. */
+    record Reachable(List<Node> all, List<Log> logs) {
+        Log log(Route route) {
+            return logs.get(route.partition(logs.size()).orElseThrow());
         }
 
         Node controller() {
-            return leaders.get(0);
+            return logs.get(0).leader;
         }
     }
 

@@ -7,6 +7,7 @@ import io.windlass.kernel.spi.locations.Trails;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -41,6 +42,7 @@ final class TrailCatchUp {
     private final LongSupplier clock;
     private final Parts parts;
     private boolean isActive;
+    private volatile boolean isDone;
     private long sinceNanos;
     private long requestedNanos;
     private String source = "";
@@ -80,7 +82,7 @@ final class TrailCatchUp {
             return;
         }
         List<String> open =
-                peers.names().stream()
+                peers.sources().get().stream()
                         .filter(name -> !finished.contains(name) && peers.link().isReachable(name))
                         .toList();
         if (count > 0 && attempts >= ATTEMPTS_MAX) {
@@ -91,14 +93,29 @@ final class TrailCatchUp {
         }
     }
 
+    /** Whether it has begun and ended. */
+    boolean isDone() {
+        return isDone;
+    }
+
     private void end() {
         isActive = false;
+        isDone = true;
         if (count > 0) {
             LOG.info(
                     "{} has sent {} locations that arrived while this node was down",
                     source,
                     count);
         }
+    }
+
+    /**
+     * The answer to {@code message} of a node that has no steps to give; empty if it is no request.
+     */
+    static Optional<byte[]> refusal(byte[] message) {
+        Sink answer = new Sink(TrailPlace.BYTES);
+        TrailPlace.END.write(answer);
+        return message.length == REQUEST_BYTES ? Optional.of(answer.toBytes()) : Optional.empty();
     }
 
     /** Handles a peer's request or answer. */
@@ -129,8 +146,14 @@ final class TrailCatchUp {
         // A peer that is new or was also down has no steps, so another is tried.
         finished.add(node);
         requestedNanos = 0;
-        if (count > 0 || finished.containsAll(peers.names())) {
+        boolean isAnyLeft =
+                peers.sources().get().stream()
+                        .anyMatch(
+                                name -> !finished.contains(name) && peers.link().isReachable(name));
+        if (count > 0 || (!isAnyLeft && finished.containsAll(peers.replicas().get()))) {
             end();
+        } else {
+            turn();
         }
     }
 

@@ -23,7 +23,7 @@ final class TrailFiles implements Closeable {
     private static final String INDEX = ".index";
 
     /** Also deduplicates, because the same step may arrive from two nodes. */
-    private static final Comparator<Trails.Location> OLDEST_FIRST =
+    static final Comparator<Trails.Location> OLDEST_FIRST =
             Comparator.comparingLong(Trails.Location::timeNanos)
                     .thenComparing(Trails.Location::place);
 

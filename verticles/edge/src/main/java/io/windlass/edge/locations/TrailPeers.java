@@ -7,6 +7,7 @@ import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.spi.locations.Trails;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * Replicates steps to the other nodes.
@@ -16,9 +17,16 @@ import java.util.function.BiConsumer;
  * </pre>
  *
  * @param link the link to the peers
- * @param names the names of all peers
+ * @param replicas the other nodes that keep these steps
+ * @param sources the other nodes that may have them, in the order in which they are asked
  */
-public record TrailPeers(ReplicaLink link, List<String> names) {
+public record TrailPeers(
+        ReplicaLink link, Supplier<List<String>> replicas, Supplier<List<String>> sources) {
+    /** Peers that all keep all steps. */
+    public TrailPeers(ReplicaLink link, List<String> names) {
+        this(link, () -> names, () -> names);
+    }
+
     static final int STEP_BYTES = 34;
     private static final int MESSAGE_BYTES_MAX = 10_000 * STEP_BYTES;
 
@@ -59,7 +67,7 @@ public record TrailPeers(ReplicaLink link, List<String> names) {
     void send(Sink waiting) {
         if (waiting.length() > 0) {
             List<byte[]> message = List.of(waiting.toBytes());
-            names.forEach(node -> link.send(node, message));
+            replicas.get().forEach(node -> link.send(node, message));
             waiting.clear();
         }
     }

@@ -46,7 +46,9 @@ public final class TrailStore implements Trails {
     private final WorkerExecutor worker;
     private final Queue<Added> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waitingCount = new AtomicInteger();
-    private final TrailMeters meters = new TrailMeters();
+    private final TrailMeters meters;
+    private final Vertx vertx;
+    private final List<Long> timers = new ArrayList<>();
     private volatile long waitingMax;
     private boolean hasFailed;
 
@@ -71,7 +73,15 @@ public final class TrailStore implements Trails {
      * @param days how long steps are kept
      */
     public TrailStore(
-            Vertx vertx, Clock clock, TrailPeers peers, Path directory, int days, Room room) {
+            Vertx vertx,
+            Clock clock,
+            TrailPeers peers,
+            Path directory,
+            int days,
+            Room room,
+            TrailMeters meters) {
+        this.vertx = vertx;
+        this.meters = meters;
         this.waitingMax = room.waitingBytes() / STEP_BYTES;
         this.clock = clock;
         this.peers = peers;
@@ -82,17 +92,18 @@ public final class TrailStore implements Trails {
         worker.executeBlocking(() -> files.missingSince(clock.epochNanos()))
                 .onSuccess(catchUp::begin);
         peers.open(catchUp, (thing, step) -> add(new Added(thing, step, false)));
-        vertx.setPeriodic(
-                WRITE_MILLIS,
-                timer -> {
-                    waitingMax = room.waitingBytes() / STEP_BYTES;
-                    catchUp.turn();
-                    if (waitingCount.get() > 0) {
-                        run(() -> null);
-                    }
-                });
+        timers.add(
+                vertx.setPeriodic(
+                        WRITE_MILLIS,
+                        timer -> {
+                            waitingMax = room.waitingBytes() / STEP_BYTES;
+                            catchUp.turn();
+                            if (waitingCount.get() > 0) {
+                                run(() -> null);
+                            }
+                        }));
         // A separate timer, so that files expire even if no steps arrive.
-        vertx.setPeriodic(WRITE_MILLIS, EXPIRE_MILLIS, timer -> expire());
+        timers.add(vertx.setPeriodic(WRITE_MILLIS, EXPIRE_MILLIS, timer -> expire()));
     }
 
     private void expire() {
@@ -103,9 +114,9 @@ public final class TrailStore implements Trails {
                 });
     }
 
-    /** The counters of incoming steps. */
-    public TrailMeters meters() {
-        return meters;
+    /** Whether it has fetched what it missed before its start. */
+    boolean hasCaughtUp() {
+        return catchUp.isDone();
     }
 
     @Override
@@ -160,6 +171,7 @@ public final class TrailStore implements Trails {
 
     /** Flushes the queued steps and closes the files. */
     public Future<Void> close() {
+        timers.forEach(vertx::cancelTimer);
         return run(() -> {
                     files.close();
                     return null;

@@ -1,6 +1,7 @@
 package io.windlass.edge.request;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.edge.cluster.relay.Origin;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -10,17 +11,29 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A parsed request, with values in the order of the endpoint's fields and null for absent ones. */
-final class ParsedRequest implements Request {
+final class ParsedRequest implements Request, Origin.Relayable {
     private final Principal principal;
     private final Field<?>[] fields;
     private final Object[] values;
     private final Published published;
+    private final Optional<Origin> origin;
 
-    ParsedRequest(Principal principal, Field<?>[] fields, Object[] values, Published published) {
+    ParsedRequest(
+            Principal principal,
+            Field<?>[] fields,
+            Object[] values,
+            Published published,
+            Optional<Origin> origin) {
+        this.origin = origin;
         this.principal = principal;
         this.fields = fields;
         this.values = values;
         this.published = published;
+    }
+
+    @Override
+    public Optional<Origin> origin() {
+        return origin;
     }
 
     @Override

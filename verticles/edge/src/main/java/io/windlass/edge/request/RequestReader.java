@@ -1,6 +1,7 @@
 package io.windlass.edge.request;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.edge.cluster.relay.Origin;
 import io.windlass.edge.json.JsonReader;
 import io.windlass.edge.json.JsonValues;
 import io.windlass.kernel.answer.Malformed;
@@ -31,6 +32,7 @@ public final class RequestReader {
     /** The error code of an {@code Idempotency-Key} that differs from the request's id. */
     public static final String HEADER_CONFLICT = "idempotency-header-conflict";
 
+    private final Endpoint<?> endpoint;
     private final Field<?>[] fields;
     private final BodyFields body;
     private final BodyFields all;
@@ -50,6 +52,7 @@ public final class RequestReader {
      */
     public RequestReader(Endpoint<?> endpoint, String path, Published published) {
         List<Field<?>> declared = Freshness.fields(endpoint);
+        this.endpoint = endpoint;
         this.fields = declared.toArray(new Field<?>[0]);
         this.body = BodyFields.ofBody(declared);
         this.all = BodyFields.ofAll(declared);
@@ -243,6 +246,23 @@ public final class RequestReader {
         if (key.isPresent() && raws[idIndex] == null) {
             raws[idIndex] = unquoted(key.get());
         }
+        // Commands are forwarded by themselves.
+        return values(
+                caller,
+                raws,
+                key,
+                endpoint.verb() instanceof Verb.Submit<?>
+                        ? Optional.empty()
+                        : Optional.of(EndpointOrigin.of(endpoint, caller, raws)));
+    }
+
+    /** Converts the raw values that another node has received. */
+    Read<Request> relayed(Principal caller, Object[] raws) {
+        return values(caller, raws, Optional.empty(), Optional.empty());
+    }
+
+    private Read<Request> values(
+            Principal caller, Object[] raws, Optional<String> key, Optional<Origin> origin) {
         for (int i = 0; i < fields.length; i++) {
             if (raws[i] == null) {
                 Optional<Malformed> missing = fields[i].missing();
@@ -262,7 +282,7 @@ public final class RequestReader {
             return Read.bad(
                     HEADER_CONFLICT, name, "the header Idempotency-Key differs from " + name);
         }
-        return Read.good(new ParsedRequest(caller, fields, raws, published));
+        return Read.good(new ParsedRequest(caller, fields, raws, published, origin));
     }
 
     private static Read<Request> unknown(String name) {

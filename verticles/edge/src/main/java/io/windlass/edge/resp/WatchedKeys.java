@@ -10,9 +10,10 @@ import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.RunService;
 import io.windlass.kernel.protocol.RespCommand;
-import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.GuardedCommand;
+import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -155,11 +156,20 @@ final class WatchedKeys<S> {
         return Read.good(
                 new Verb.Inquiry<>(
                         first.route(),
-                        (state, now) -> {
-                            Command<S> guarded = command.guarded(state, others);
-                            onCommand.accept(new Verb.Intent<>(first.route(), guarded));
-                            return new Finding.Found<>(Answer.done(out -> {}));
-                        }));
+                        new Guard<>(command, others)
+                                .into(
+                                        guarded ->
+                                                onCommand.accept(
+                                                        new Verb.Intent<>(
+                                                                first.route(), guarded)))));
+    }
+
+    private record Guard<S>(GuardedCommand<S> command, List<Command<S>> others)
+            implements RowLookup<S, Command<S>> {
+        @Override
+        public Command<S> read(S committed, Moment now) {
+            return command.guarded(committed, others);
+        }
     }
 
     private List<Read<Verb.Demand<S>>> questions(List<String> keys) {

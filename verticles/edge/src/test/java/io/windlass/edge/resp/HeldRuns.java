@@ -2,6 +2,7 @@ package io.windlass.edge.resp;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
@@ -92,5 +93,10 @@ final class HeldRuns implements RunService {
         String word = ((Read.Good<T>) read).value().route().ids().get(0);
         Answer answer = Answer.done(out -> out.text("word", word));
         return new Reply(answer, List.of(new Position(1, runs.size() + 1L)), false);
+    }
+
+    @Override
+    public <T extends SharedTable> T shared(Class<T> type) {
+        throw new IllegalStateException("there is no shared table");
     }
 }

@@ -32,6 +32,11 @@ record LocationHistory(UserId id, long fromNanos, long toNanos, int countMax, Tr
                             Result.Member.of("next_from", Shapes.time()).orNull()),
                     "application/geo+json");
 
+    private static final Answer MOVING =
+            new Unavailable(
+                    Unavailable.Reason.REPLICA_BEHIND,
+                    "the location history is on its way to a new replica: try again");
+
     private static final Answer UNREADABLE =
             new Unavailable(
                     Unavailable.Reason.FAILED,
@@ -39,14 +44,19 @@ record LocationHistory(UserId id, long fromNanos, long toNanos, int countMax, Tr
 
     @Override
     public Finding<Friends> ask(Friends committed, Moment now) {
+        Optional<Trails> store = trails.of(new Trails.Thing(id.key(), id.tenant(), id.userId()));
+        if (store.isEmpty()) {
+            return new Finding.Found<>(MOVING);
+        }
         return new Finding.Later<>(
                 onAnswer ->
-                        trails.read(
-                                id.key(),
-                                fromNanos,
-                                toNanos,
-                                countMax + 1,
-                                steps -> onAnswer.accept(answer(steps))));
+                        store.get()
+                                .read(
+                                        id.key(),
+                                        fromNanos,
+                                        toNanos,
+                                        countMax + 1,
+                                        steps -> onAnswer.accept(answer(steps))));
     }
 
     private static Result point() {

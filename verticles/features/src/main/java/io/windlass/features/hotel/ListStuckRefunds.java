@@ -4,8 +4,8 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Lists the cancelled reservations of a tenant whose guest lacks the refund. Used once. */
-final class ListStuckRefunds implements Verb.Gathering<Hotels>, Question<Hotels> {
+final class ListStuckRefunds implements Verb.Gathering<Hotels> {
     static final Endpoint<Hotels> ENDPOINT =
             new Endpoint<>(
                     626,
@@ -43,19 +43,21 @@ final class ListStuckRefunds implements Verb.Gathering<Hotels>, Question<Hotels>
             implements RecordDocument {}
 
     @Override
-    public Question<Hotels> question(int index) {
-        return this;
+    public BoundLookup<Hotels> question(int index) {
+        return new Look(tenant, COUNT_MAX - found.size()).into(found::addAll);
     }
 
-    @Override
-    public Finding<Hotels> ask(Hotels committed, Moment now) {
-        committed
-                .refused
-                .all(committed)
-                .filter(one -> one.id().tenant() == tenant)
-                .limit(COUNT_MAX - found.size())
-                .forEach(one -> found.add(Booking.of(one, committed)));
-        return new Finding.Found<>(Answer.done(out -> {}));
+    private record Look(int tenant, int room) implements RowLookup<Hotels, List<Booking>> {
+        @Override
+        public List<Booking> read(Hotels committed, Moment now) {
+            return committed
+                    .refused
+                    .all(committed)
+                    .filter(one -> one.id().tenant() == tenant)
+                    .limit(room)
+                    .map(one -> Booking.of(one, committed))
+                    .toList();
+        }
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.query.Question;
 
 /** The plans that change keys. */
@@ -41,8 +42,7 @@ final class KeysPlans {
     static Plan<Keys> change(KeysCommand command) {
         Route route = Route.lowest(Principal.OWNER);
         Verb.Inquiry<Keys> caughtUp =
-                new Verb.Inquiry<>(
-                        route, (committed, now) -> new Finding.Found<>(KeysEvent.NOTHING));
+                new Verb.Inquiry<>(route, new Lookup.NoRows<Keys>().asQuestion());
         return partitions ->
                 new Plan.Execute<>(
                         new Verb.Intent<>(route, command),

@@ -8,8 +8,9 @@ import io.windlass.features.places.SearchResult.Hit;
 import io.windlass.features.places.SearchResult.Visited;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,8 +24,6 @@ import java.util.function.ToIntFunction;
 final class Search implements Verb.Gathering<Businesses> {
     /** The maximum number of cells in an answer; further ones are only counted. */
     private static final int CELLS_MAX = 1_000;
-
-    private static final Answer PART = Answer.done(out -> {});
 
     private final Query query;
     private final List<Part> parts = new ArrayList<>();
@@ -56,12 +55,8 @@ final class Search implements Verb.Gathering<Businesses> {
     }
 
     /** The results of one partition. */
-    private static final class Part {
-        private List<Candidate> nearest = List.of();
-        private int total;
-        private int tested;
-        private List<CircleSearch.Visit> visits = List.of();
-    }
+    private record Part(
+            List<Candidate> nearest, int total, int tested, List<CircleSearch.Visit> visits) {}
 
     private record Candidate(Business business, Found found) {
         private static final Comparator<Candidate> NEAREST_FIRST =
@@ -100,25 +95,28 @@ final class Search implements Verb.Gathering<Businesses> {
     }
 
     @Override
-    public Question<Businesses> question(int index) {
-        Part part = new Part();
-        parts.add(part);
-        return (state, now) -> {
-            find(state, part);
-            return new Finding.Found<>(PART);
-        };
+    public BoundLookup<Businesses> question(int index) {
+        parts.add(new Part(List.of(), 0, 0, List.of()));
+        return new Find(query).into(part -> parts.set(index, part));
     }
 
-    private void find(Businesses state, Part part) {
-        CircleSearch search =
-                state.indexes().search(query.area, query.index, query.circle, query.openAtNanos);
-        part.nearest =
-                search.nearest(new Behind(query.from, state), query.limit + 1).stream()
-                        .map(found -> new Candidate(state.rows().at(found.member()), found))
-                        .toList();
-        part.total = query.form == Form.NEAREST ? 0 : search.count();
-        part.tested = search.tested();
-        part.visits = search.visits();
+    private record Find(Query query) implements RowLookup<Businesses, Part> {
+        @Override
+        public Part read(Businesses state, Moment now) {
+            CircleSearch search =
+                    state.indexes()
+                            .search(query.area, query.index, query.circle, query.openAtNanos);
+            List<Candidate> nearest =
+                    search.nearest(new Behind(query.from, state), query.limit + 1).stream()
+                            .map(found -> new Candidate(state.rows().at(found.member()), found))
+                            .toList();
+            int total = query.form == Form.NEAREST ? 0 : search.count();
+            return new Part(
+                    nearest,
+                    total,
+                    search.tested(),
+                    query.form == Form.EXPLAINED ? search.visits() : List.of());
+        }
     }
 
     @Override

@@ -32,6 +32,9 @@ import io.windlass.features.queue.http.TopicEndpoints;
 import io.windlass.features.queue.kafka.KafkaBroker;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.ConfirmCopies;
+import io.windlass.features.queue.topics.CopiesConfirmed;
+import io.windlass.features.queue.topics.CopyTopics;
 import io.windlass.features.queue.topics.Deliver;
 import io.windlass.features.queue.topics.Delivered;
 import io.windlass.features.queue.topics.ForgetProducers;
@@ -49,17 +52,22 @@ import io.windlass.features.queue.topics.RetainedEvents;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.features.queue.topics.Sent;
 import io.windlass.features.queue.topics.SentIdsForgotten;
+import io.windlass.features.queue.topics.SpreadTopic;
 import io.windlass.features.queue.topics.StoreIndex;
 import io.windlass.features.queue.topics.StoredTrimmed;
+import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.features.queue.topics.TopicPut;
 import io.windlass.features.queue.topics.TopicRemoved;
+import io.windlass.features.queue.topics.TopicSpread;
+import io.windlass.features.queue.topics.TopicsCopied;
 import io.windlass.features.queue.topics.Trim;
 import io.windlass.features.queue.topics.TrimStored;
 import io.windlass.features.queue.topics.Trimmed;
 import io.windlass.features.queue.topics.TurnIds;
-import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.query.LoggedEvents;
@@ -104,7 +112,10 @@ public final class QueueFeature implements Feature<Topics> {
                     RemoveOrphans.class,
                     StoreIndex.class,
                     TrimStored.class,
-                    TurnIds.class);
+                    TurnIds.class,
+                    SpreadTopic.class,
+                    CopyTopics.class,
+                    ConfirmCopies.class);
     private static final List<MessageType<Event<Topics>>> EVENTS =
             MessageTypes.of(
                     TopicPut.class,
@@ -130,7 +141,10 @@ public final class QueueFeature implements Feature<Topics> {
                     OrphansRemoved.class,
                     IndexStored.class,
                     StoredTrimmed.class,
-                    IdsTurned.class);
+                    IdsTurned.class,
+                    TopicSpread.class,
+                    TopicsCopied.class,
+                    CopiesConfirmed.class);
 
     private final Unpacker unpacker;
     private final List<Endpoint<Topics>> endpoints;
@@ -203,7 +217,7 @@ public final class QueueFeature implements Feature<Topics> {
     }
 
     @Override
-    public List<? extends Rejection> rejections() {
+    public List<QueueRejection> rejections() {
         return List.of(QueueRejection.values());
     }
 
@@ -223,7 +237,27 @@ public final class QueueFeature implements Feature<Topics> {
     }
 
     @Override
-    public Optional<Broker<Topics>> broker() {
-        return Optional.of(new KafkaBroker(unpacker));
+    public Optional<Broker<Topics>> broker(SharedTable.Source tables) {
+        return Optional.of(new KafkaBroker(unpacker, tables));
+    }
+
+    @Override
+    public List<Errand<Topics>> errands(Topics committed) {
+        return TopicPlans.errands(committed);
+    }
+
+    @Override
+    public long sharedNumber(Topics committed) {
+        return committed.spreads.version();
+    }
+
+    @Override
+    public SharedTable shared(Topics committed) {
+        return committed.spreads.names();
+    }
+
+    @Override
+    public List<Object> nodeParts() {
+        return List.of(unpacker);
     }
 }

@@ -1,11 +1,11 @@
 package io.windlass.features.webhooks;
 
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.Service;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,32 +32,43 @@ public final class Subscribers {
 
     /** Asks the node's webhooks; the getters have the result once {@code onReply} has a success. */
     public void ask(Service service, WebhooksFeature feature, Consumer<Reply> onReply) {
-        service.ask(feature, new Verb.Inquiry<>(Route.lowest(0), this::ask), onReply);
+        service.ask(
+                feature,
+                new Verb.Inquiry<>(Route.lowest(0), new Find(events).into(this::keep)),
+                onReply);
     }
 
-    private Finding<Webhooks> ask(Webhooks committed, Moment now) {
-        List<Long> created = new ArrayList<>();
-        committed.webhooks.forEach(
-                webhook ->
-                        events.stream()
-                                .filter(webhook.wish()::wants)
-                                .forEach(
-                                        event -> {
-                                            wanted.computeIfAbsent(
-                                                            webhook.id().tenant(),
-                                                            any -> new HashSet<>())
-                                                    .add(event);
-                                            created.add(webhook.number());
-                                        }));
-        Finding<Webhooks> done = new Finding.Found<>(Answer.done(out -> {}));
-        return created.isEmpty()
-                ? done
-                : new Finding.Logged<>(
-                        Collections.min(created),
-                        (state, event, moment) -> {
-                            sinceNanos = moment.timeNanos();
-                            return done;
-                        });
+    private void keep(Found found) {
+        wanted.putAll(found.wanted);
+        sinceNanos = found.sinceNanos;
+    }
+
+    private record Found(Map<Integer, Set<String>> wanted, long sinceNanos) {}
+
+    private record Find(List<String> events) implements Lookup<Webhooks, Found> {
+        @Override
+        public Finding<Webhooks> ask(Webhooks committed, Moment now, Consumer<Found> found) {
+            Map<Integer, Set<String>> wanted = new HashMap<>();
+            List<Long> created = new ArrayList<>();
+            committed.webhooks.forEach(
+                    webhook ->
+                            events.stream()
+                                    .filter(webhook.wish()::wants)
+                                    .forEach(
+                                            event -> {
+                                                wanted.computeIfAbsent(
+                                                                webhook.id().tenant(),
+                                                                any -> new HashSet<>())
+                                                        .add(event);
+                                                created.add(webhook.number());
+                                            }));
+            return created.isEmpty()
+                    ? Lookup.done()
+                    : new Finding.Logged<>(
+                            Collections.min(created),
+                            (state, event, moment) ->
+                                    Lookup.done(found, new Found(wanted, moment.timeNanos())));
+        }
     }
 
     public boolean isEmpty() {

@@ -170,8 +170,8 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
         if (asking instanceof Verb.Gathering<S> gathering) {
             Optional<Answer> answer = Optional.empty();
             while (answer.isEmpty()) {
-                ask(gathering.question(0));
-                answer = gathering.answer();
+                Answer part = ask(gathering.question(0));
+                answer = part instanceof Answer.Accepted ? gathering.answer() : Optional.of(part);
             }
             return answer.get();
         }

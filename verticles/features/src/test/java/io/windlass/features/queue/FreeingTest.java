@@ -53,7 +53,7 @@ class FreeingTest {
                                 .filter(name -> !isFreeing(name))
                                 .toList();
 
-        assertEquals(List.of("PutTopic", "Send", "NumberProducer"), others);
+        assertEquals(List.of("PutTopic", "Send", "NumberProducer", "SpreadTopic"), others);
     }
 
     private static boolean isFreeing(String command) {

@@ -15,6 +15,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.ReaderGroups;
@@ -40,7 +41,7 @@ class SeveralLogsTest {
     private static final String SECOND = nameIn(2);
     private static final GroupId ID = new GroupId(0, GROUP);
 
-    private final KafkaBroker broker = new KafkaBroker(Unpacker.NONE);
+    private final KafkaBroker broker = new KafkaBroker(Unpacker.NONE, new NoTables());
     private final CalledGroup<Topics> queue = CalledGroup.of(new QueueFeature(Unpacker.NONE), 3);
 
     @BeforeEach
@@ -155,7 +156,7 @@ class SeveralLogsTest {
     }
 
     /** All values of a member in an answer, at any depth. */
-    private static List<String> values(Answer answer, String member) {
+    static List<String> values(Answer answer, String member) {
         return Pattern.compile("\"" + member + "\":\"?([^\",}]*)")
                 .matcher(JsonText.of(answer))
                 .results()

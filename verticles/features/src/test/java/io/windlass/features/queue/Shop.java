@@ -10,6 +10,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.time.Duration;
@@ -106,7 +107,7 @@ public final class Shop {
 
     /** The messages that a watcher of a topic receives; none if the watcher is refused. */
     public List<String> news(LiveTopic live) {
-        Answer answer = queue.live().ask(live.question());
+        Answer answer = Plans.run(live.next(), List.of(queue.live()));
         return answer instanceof Answer.Accepted
                 ? live.found().stream().map(one -> JsonText.of(Answer.done(one))).toList()
                 : List.of();

@@ -1,7 +1,7 @@
 package io.windlass.kernel.endpoint;
 
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.rule.Command;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -32,7 +32,7 @@ public interface Plan<S> {
      * @param questions by partition; they run on different threads
      * @param then takes a refusal if there is one, else a success
      */
-    record Ask<S>(Map<Integer, Question<S>> questions, Function<Answer, Step<S>> then)
+    record Ask<S>(Map<Integer, BoundLookup<S>> questions, Function<Answer, Step<S>> then)
             implements Step<S> {}
 
     /** Submits a command to a partition. */

@@ -9,8 +9,18 @@ import java.util.OptionalInt;
  * @param target how the partition is found
  * @param tenant the tenant of the ids
  * @param ids the ids it touches, the deciding one first; all must live in the same partition
+ * @param shift the number of partitions by which it goes on from theirs, in a circle
  */
-public record Route(Target target, int tenant, List<String> ids) {
+public record Route(Target target, int tenant, List<String> ids, int shift) {
+    public Route(Target target, int tenant, List<String> ids) {
+        this(target, tenant, ids, 0);
+    }
+
+    /** Routes to the partition that comes {@code count} places after that of the ids. */
+    public Route shifted(int count) {
+        return new Route(target, tenant, ids, count);
+    }
+
     /** The way to find a partition. */
     public enum Target {
         /** By the slot of the ids. */
@@ -55,7 +65,7 @@ public record Route(Target target, int tenant, List<String> ids) {
                 return OptionalInt.empty();
             }
         }
-        return OptionalInt.of(first);
+        return OptionalInt.of(shift == 0 ? first : Math.floorMod((long) first + shift, partitions));
     }
 
     /** Routes to the partition of the deciding id alone. */

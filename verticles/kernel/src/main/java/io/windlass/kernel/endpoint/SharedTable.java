@@ -13,9 +13,21 @@ public interface SharedTable {
                     Unavailable.Reason.REPLICA_BEHIND,
                     "this node has not seen a recent change yet: send the same request again");
 
+    /** Provides the newest shared tables that an edge knows. */
+    interface Source {
+        <T extends SharedTable> T shared(Class<T> type);
+    }
+
     /**
      * The table's version, which counts its changes. Partitions at the same version hold the same
      * rows.
      */
     long number();
+
+    /**
+     * Whether edges use a version only when every partition has it; otherwise they use the newest.
+     */
+    default boolean needsAllPartitions() {
+        return true;
+    }
 }

@@ -3,6 +3,7 @@ package io.windlass.kernel.endpoint;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.query.Watcher;
@@ -212,12 +213,12 @@ public sealed interface Verb<S> {
         }
 
         /**
-         * The question for one partition in this round; it stores its own result. A refusal ends
-         * the whole request.
+         * The question for one partition in this round; its receiver stores the result. A refusal
+         * ends the whole request.
          *
          * @param index the zero-based partition index; calls come in ascending order
          */
-        Question<S> question(int index);
+        BoundLookup<S> question(int index);
 
         /** The answer once all partitions have been asked; empty if there is another round. */
         Optional<Answer> answer();

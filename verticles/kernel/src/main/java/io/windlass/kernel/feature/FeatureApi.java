@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.protocol.Page;
@@ -55,8 +56,13 @@ public interface FeatureApi<S> {
     }
 
     /** Its broker for the port of the Kafka protocol; one feature at most has one. */
-    default Optional<Broker<S>> broker() {
+    default Optional<Broker<S>> broker(SharedTable.Source tables) {
         return Optional.empty();
+    }
+
+    /** Its parts that lookups hold, and of which each node has its own, such as a memory pool. */
+    default List<Object> nodeParts() {
+        return List.of();
     }
 
     /** All its refusal reasons, in order of precedence: edges document their codes. */

@@ -14,7 +14,7 @@ import io.windlass.kernel.answer.Document;
  */
 public interface FieldType<T> {
     /** The raw value of a JSON {@code null}. */
-    Object NULL = new Object();
+    Object NULL = Null.VALUE;
 
     /** The error code of a field that no more specific code fits. */
     String INVALID_FIELD = "invalid-field";
@@ -35,4 +35,9 @@ public interface FieldType<T> {
 
     /** The JSON Schema of the raw value. */
     Document schema();
+
+    /** The type of {@link #NULL}; an enum, so that a relayed request can hold it. */
+    enum Null {
+        VALUE
+    }
 }

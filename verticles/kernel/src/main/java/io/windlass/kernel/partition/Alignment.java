@@ -2,7 +2,9 @@ package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -35,6 +37,14 @@ public final class Alignment<S> {
             if (!post(task)) {
                 otherwise.run();
             }
+        }
+
+        /** Like {@link #read}, and also possible where the node has no replica. */
+        default <S, R> void look(
+                Feature<S> feature, RowLookup<S, R> lookup, Consumer<R> then, Runnable otherwise) {
+            read(
+                    here -> then.accept(lookup.read(here.committed(feature), here.committed())),
+                    otherwise);
         }
 
         /**
@@ -84,18 +94,29 @@ public final class Alignment<S> {
             return;
         }
         Post target = partitions.get(index);
-        read(
+        look(
                 target,
-                behind -> {
-                    long after = feature.sharedNumber(behind.committed(feature));
-                    read(
-                            partitions.get(0),
-                            ahead ->
-                                    bring(
-                                            feature.sharedChanges(ahead.committed(feature), after),
-                                            target,
-                                            index));
-                });
+                new Version<>(feature),
+                after ->
+                        look(
+                                partitions.get(0),
+                                new Changes<>(feature, after),
+                                changes -> bring(changes, target, index)));
+    }
+
+    private record Version<S>(Feature<S> feature) implements RowLookup<S, Long> {
+        @Override
+        public Long read(S committed, Moment now) {
+            return feature.sharedNumber(committed);
+        }
+    }
+
+    private record Changes<S>(Feature<S> feature, long after)
+            implements RowLookup<S, List<Command<S>>> {
+        @Override
+        public List<Command<S>> read(S committed, Moment now) {
+            return feature.sharedChanges(committed, after);
+        }
     }
 
     private void bring(List<Command<S>> changes, Post target, int index) {
@@ -115,7 +136,7 @@ public final class Alignment<S> {
                 });
     }
 
-    private void read(Post partition, Consumer<Partition> task) {
-        partition.read(task, () -> done.accept(false));
+    private <R> void look(Post partition, RowLookup<S, R> lookup, Consumer<R> then) {
+        partition.look(feature, lookup, then, () -> done.accept(false));
     }
 }

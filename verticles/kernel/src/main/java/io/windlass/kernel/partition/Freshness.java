@@ -86,6 +86,17 @@ public record Freshness(Consistency consistency, List<Position> seen) {
                 request.find(SEEN).orElse(List.of()));
     }
 
+    /** The freshness of a later read of the same request, which may go to another replica. */
+    public Freshness after(List<Position> positions) {
+        return isStrong() || positions.isEmpty()
+                ? this
+                : new Freshness(
+                        Consistency.SESSION,
+                        consistency == Consistency.SESSION
+                                ? Stream.concat(seen.stream(), positions.stream()).toList()
+                                : positions);
+    }
+
     /** Whether the read needs confirmation from the replication group. */
     public boolean isStrong() {
         return consistency == Consistency.STRONG;

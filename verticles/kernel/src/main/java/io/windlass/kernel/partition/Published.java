@@ -6,13 +6,14 @@ import io.windlass.kernel.endpoint.SharedTable;
  * The shared tables that the partitions of a node have published for readers of requests. Any
  * thread.
  */
-public interface Published {
+public interface Published extends SharedTable.Source {
     /** Whether the node serves requests yet. Shared tables are available from then on. */
     default boolean isOpen() {
         return true;
     }
 
     /** The newest shared table of a type that a partition has published. */
+    @Override
     <T extends SharedTable> T shared(Class<T> type);
 
     /** Whether the cluster writes {@code format} or a newer one. */

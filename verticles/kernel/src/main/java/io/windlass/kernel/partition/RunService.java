@@ -2,6 +2,7 @@ package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
@@ -12,7 +13,7 @@ import java.util.function.Consumer;
  * The node's entry point for pipelined protocols. A run of requests goes to each partition in one
  * message, and the replies return in one. Called from any event loop.
  */
-public interface RunService {
+public interface RunService extends SharedTable.Source {
     /** The reply to a question that was not asked because others wait for the partition. */
     Reply LATER =
             Replies.unavailable(

@@ -5,9 +5,11 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.Uploads;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.PackedCommands;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -64,14 +66,22 @@ public interface Service extends Published {
     <S> void ask(Feature<S> feature, Verb.Inquiry<S> inquiry, Consumer<Reply> onReply);
 
     /**
-     * Watches a partition.
+     * Watches a partition, after {@link #call} has accepted the same request.
      *
      * @param onNews called on the loop that made the call, first with the full state; not again
      *     before {@link Watch#next}
      */
     default <S> Watch watch(
-            Feature<S> feature, Verb.Watching<S> watching, Consumer<List<Document>> onNews) {
+            Feature<S> feature,
+            Verb.Watching<S> watching,
+            Request request,
+            Consumer<List<Document>> onNews) {
         throw new Invariant("nothing can be watched here");
+    }
+
+    /** The way of uploads whose partition this node lacks. */
+    default Uploads uploads() {
+        return (feature, route, request) -> Optional.empty();
     }
 
     /** The service for clients that stay connected. */

@@ -2,9 +2,11 @@ package io.windlass.kernel.protocol;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -58,6 +60,9 @@ public record Page<S>(
 
     /** Reads a request whose body may be too large to hold, part by part. */
     public interface PartsReader<S> extends Reader<S> {
+        /** The route to the one partition that the parts read. */
+        Route route(PageRequest request);
+
         /** Begins with a request that has no body yet, on the connection's event loop. */
         Parts<S> open(PageRequest request);
 
@@ -65,6 +70,12 @@ public record Page<S>(
         default Reading<S> read(PageRequest request) {
             return open(request).next(request.body(), true);
         }
+    }
+
+    /** A body whose parts another node reads. Used on the connection's event loop. */
+    public interface Relayed {
+        /** Sends the next part; {@code onAnswer} gets the answer of its verb. */
+        void next(byte[] bytes, boolean isLast, Consumer<Answer> onAnswer);
     }
 
     /** The body of one request. Its parts come one after the other, on any thread. */

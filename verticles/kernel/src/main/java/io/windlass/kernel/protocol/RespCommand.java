@@ -3,9 +3,16 @@ package io.windlass.kernel.protocol;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Moment;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -82,6 +89,14 @@ public record RespCommand<S>(
     /** Reads the arguments of a command, or says what is wrong with them. */
     public Read<Verb.Demand<S>> read(int tenant, List<String> arguments) {
         Read<Verb.Demand<S>> read = reader.read(tenant, arguments);
+        if (read instanceof Read.Good<Verb.Demand<S>> good
+                && good.value() instanceof Verb.Inquiry<S> inquiry) {
+            return Read.good(
+                    new Verb.Inquiry<>(
+                            inquiry.route(),
+                            new Parsed<>(
+                                    new Unparsed<>(this, tenant, arguments), inquiry.question())));
+        }
         return read instanceof Read.Good || hasCount(1 + arguments.size())
                 ? read
                 : Read.bad(
@@ -106,6 +121,29 @@ public record RespCommand<S>(
     public boolean hasCount(int words) {
         int arity = arity();
         return arity < 0 ? words >= -arity : words == arity;
+    }
+
+    /** The question of a request, which another node parses again. */
+    private record Parsed<S>(Unparsed<S> request, Question<S> question) implements Question<S> {
+
+        @Override
+        public Finding<S> ask(S committed, Moment now) {
+            return question.ask(committed, now);
+        }
+
+        @Override
+        public Optional<BoundLookup<S>> asLookup() {
+            return Optional.of(request.asQuestion());
+        }
+    }
+
+    private record Unparsed<S>(RespCommand<S> command, int tenant, List<String> arguments)
+            implements Lookup<S, Void> {
+        @Override
+        public Finding<S> ask(S committed, Moment now, Consumer<Void> found) {
+            var read = (Read.Good<Verb.Demand<S>>) command.reader.read(tenant, arguments);
+            return ((Verb.Inquiry<S>) read.value()).question().ask(committed, now);
+        }
     }
 
     /** Splits the arguments of a long request into several argument lists. */

@@ -1,6 +1,7 @@
 package io.windlass.kernel.query;
 
 import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
 
 /**
  * A read of committed rows of one partition.
@@ -17,4 +18,12 @@ public interface Question<S> {
 
     /** Answers from rows by key, on the partition's loop. */
     Finding<S> ask(S committed, Moment now);
+
+    /**
+     * The form in which another node can answer it. Without one, a node that has no replica relays
+     * the client's whole request, which must then need no other partition.
+     */
+    default Optional<BoundLookup<S>> asLookup() {
+        return Optional.empty();
+    }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 
 /**
  * A read of all rows of all partitions of a group, each frozen at one sequence; runs on a worker.
+ * Like a {@link Lookup} it is a record of plain data, and so are its parts.
  *
  * @param <P> what one partition contributes
  */

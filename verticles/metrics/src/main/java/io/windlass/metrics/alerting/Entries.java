@@ -17,6 +17,7 @@ import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.AlertsQuestion;
 import io.windlass.metrics.alertstore.AlertsRejection;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,11 +91,15 @@ public final class Entries {
     }
 
     private AlertsQuestion.Page page(int tenant, int place) {
+        List<AlertsQuestion.Page> found = new ArrayList<>();
         var inquiry =
                 new Verb.Inquiry<>(
-                        Route.lowest(tenant), new AlertsQuestion.ListEntries(tenant, place));
-        return (AlertsQuestion.Page)
-                await(partitions -> new Plan.Query<>(inquiry, Plan.Done::new)).orElseThrow();
+                        Route.lowest(tenant),
+                        new ReadPage(new AlertsQuestion.ListEntries(tenant, place))
+                                .into(found::add));
+        return await(partitions -> new Plan.Query<>(inquiry, Plan.Done::new))
+                .map(done -> found.get(0))
+                .orElseThrow();
     }
 
     /** Changes an entry whatever the version is. */

@@ -25,20 +25,25 @@ public sealed interface AlertsQuestion extends Question<Alerts> {
             implements AlertsQuestion {
         @Override
         public Finding<Alerts> ask(Alerts committed, Moment now) {
+            return new Finding.Found<>(Answer.done(page(committed)));
+        }
+
+        public Page page(Alerts committed) {
             return page(committed, text -> text);
         }
 
         /** The same question for clients. */
         Question<Alerts> withoutPasswords() {
-            return (committed, now) -> page(committed, Urls::masked);
+            return (committed, now) ->
+                    new Finding.Found<>(Answer.done(page(committed, Urls::masked)));
         }
 
-        private Finding<Alerts> page(Alerts committed, UnaryOperator<String> texts) {
+        private Page page(Alerts committed, UnaryOperator<String> texts) {
             List<Shown> entries =
                     committed.index.page(tenant, place).stream()
                             .map(listed -> shown(listed, texts))
                             .toList();
-            return new Finding.Found<>(Answer.done(new Page(committed.version(tenant), entries)));
+            return new Page(committed.version(tenant), entries);
         }
     }
 

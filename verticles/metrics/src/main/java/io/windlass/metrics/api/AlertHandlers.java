@@ -142,7 +142,11 @@ public final class AlertHandlers {
 
     private void add(DescribedPath path, Scope scope, Function<AlertRequest, AlertResponse> call) {
         boolean hasBody = path.method().equals("PUT") || path.method().equals("POST");
-        ApiHandler.Call own = new AlertCall(call, path.path().startsWith("/api/"));
+        ApiHandler.Call here = new AlertCall(call, path.path().startsWith("/api/"));
+        ApiHandler.Call own =
+                path.path().endsWith("/backtest")
+                        ? forwarder.byHolder("backtest", shared.workers(), here)
+                        : here;
         ApiHandler.Call led = path.path().equals(RULES) ? forwarder.byLeader(RULES, own) : own;
         all.add(
                 new ApiHandler(shared, scope, hasBody ? BODY_BYTES : 0, led)

@@ -8,6 +8,7 @@ import io.windlass.edge.cluster.PeerLink;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.remote.ClusterPeers;
+import io.windlass.metrics.remote.SampleHolding;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Forwards API requests to the leader or to all nodes.
+ * Forwards API requests to the leader, to a node that has the samples, or to all nodes.
  *
  * <pre>
  *   question   0 u8 | number u64 | call | tenant u32 | path | form | body
@@ -31,19 +32,30 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class ApiForwarder {
     private static final int QUESTION = 0;
     private static final int ANSWER = 1;
+    private static final int TOO_LARGE = 422;
     private static final int HEAD_BYTES = 1_024;
     private static final int ANSWER_BYTES_MAX = 12 << 20;
+    private static final int WAITING_BYTES_MAX = 16 << 20;
     private static final int PATIENCE_SECONDS = 5;
 
+    /** Longer than any query may run. */
+    private static final int QUERY_SECONDS = 150;
+
+    /** The answer of a node that does not have all samples. */
+    private static final ApiAnswer NOT_HERE = ApiAnswer.text(0, "");
+
     private final ClusterPeers nodes;
+    private final SampleHolding holding;
+    private final Map<String, Workers> pools = new ConcurrentHashMap<>();
     private final ReplicaLink link;
     private final Workers workers;
     private final Map<String, ApiHandler.Call> calls = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<ApiAnswer>> open = new ConcurrentHashMap<>();
     private final AtomicLong last = new AtomicLong();
 
-    public ApiForwarder(Vertx vertx, ClusterPeers nodes) {
-        this.nodes = nodes;
+    public ApiForwarder(Vertx vertx, SampleHolding holding) {
+        this.holding = holding;
+        this.nodes = holding.nodes();
         this.link =
                 nodes.others().isEmpty()
                         ? ReplicaLink.NONE
@@ -60,9 +72,44 @@ public final class ApiForwarder {
                     nodes.leader()
                             .get()
                             .filter(leader -> !leader.equals(nodes.node()))
-                            .flatMap(leader -> ask(leader, name, asked));
+                            .flatMap(leader -> ask(leader, name, asked))
+                            .filter(led -> led.status() != TOO_LARGE);
             return answer.isPresent() ? answer.get() : own.answer(asked);
         };
+    }
+
+    /**
+     * Wraps a call so that a node with all samples answers it: this one if it can.
+     *
+     * @param pool runs the call for other nodes
+     */
+    ApiHandler.Call byHolder(String name, Workers pool, ApiHandler.Call own) {
+        pools.put(name, pool);
+        calls.put(name, asked -> holding.hasAll() ? own.answer(asked) : NOT_HERE);
+        return asked -> holding.hasAll() ? own.answer(asked) : askHolders(name, asked);
+    }
+
+    /**
+     * Like {@link #byHolder}, for new samples, which a holder takes while it still fetches old
+     * ones.
+     */
+    ApiHandler.Call toHolder(String name, Workers pool, ApiHandler.Call own) {
+        pools.put(name, pool);
+        calls.put(name, asked -> holding.isHolder() ? own.answer(asked) : NOT_HERE);
+        return asked -> holding.isHolder() ? own.answer(asked) : askHolders(name, asked);
+    }
+
+    private ApiAnswer askHolders(String name, ApiRequest asked) {
+        for (String node : nodes.placed().get()) {
+            Optional<ApiAnswer> answer =
+                    node.equals(nodes.node())
+                            ? Optional.empty()
+                            : ask(node, name, asked, QUERY_SECONDS);
+            if (answer.filter(one -> one.status() != NOT_HERE.status()).isPresent()) {
+                return answer.get();
+            }
+        }
+        throw QueryException.timeout("no node with all samples has answered: try again");
     }
 
     /** A call that each node carries out. */
@@ -72,6 +119,7 @@ public final class ApiForwarder {
             ApiAnswer answer = own.answer(asked);
             List<String> silent =
                     nodes.others().stream()
+                            .filter(node -> nodes.holds(node) || link.isReachable(node))
                             .filter(
                                     node ->
                                             ask(node, name, asked)
@@ -89,6 +137,10 @@ public final class ApiForwarder {
     }
 
     private Optional<ApiAnswer> ask(String node, String name, ApiRequest asked) {
+        return ask(node, name, asked, PATIENCE_SECONDS);
+    }
+
+    private Optional<ApiAnswer> ask(String node, String name, ApiRequest asked, int seconds) {
         if (!link.isReachable(node)) {
             return Optional.empty();
         }
@@ -97,8 +149,12 @@ public final class ApiForwarder {
         open.put(number, answer);
         try {
             link.send(node, List.of(question(number, name, asked)));
-            return Optional.ofNullable(
-                    answer.completeOnTimeout(null, PATIENCE_SECONDS, TimeUnit.SECONDS).join());
+            for (int left = seconds;
+                    left > 0 && !answer.isDone() && link.isReachable(node);
+                    left--) {
+                answer.copy().completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
+            }
+            return Optional.ofNullable(answer.getNow(null));
         } finally {
             open.remove(number);
         }
@@ -136,19 +192,27 @@ public final class ApiForwarder {
             }
             return;
         }
-        ApiHandler.Call call = calls.get(in.text());
+        String name = in.text();
+        ApiHandler.Call call = calls.get(name);
         if (call != null) {
-            workers.run(() -> call.answer(asked(in)))
+            pools.getOrDefault(name, workers)
+                    .run(() -> call.answer(asked(in)), message.length, WAITING_BYTES_MAX)
                     .onSuccess(answer -> send(node, number, answer));
         }
     }
 
-    /** Sends an answer unless it is too long; the asking node then answers by itself. */
-    private void send(String node, long number, ApiAnswer answer) {
-        byte[] body = answer.body().getBytes();
-        if (body.length <= ANSWER_BYTES_MAX) {
-            Sink head = new Sink(HEAD_BYTES).u8(ANSWER).u64(number).u16(answer.status());
-            link.send(node, List.of(head.text(answer.type().toString()).toBytes(), body));
-        }
+    private void send(String node, long number, ApiAnswer whole) {
+        ApiAnswer answer =
+                whole.length() <= ANSWER_BYTES_MAX
+                        ? whole
+                        : ApiAnswer.text(
+                                TOO_LARGE,
+                                "the answer has more than 12 MB: ask for less, or ask the node "
+                                        + nodes.node());
+        Sink head = new Sink(HEAD_BYTES).u8(ANSWER).u64(number).u16(answer.status());
+        link.send(
+                node,
+                List.of(head.text(answer.type().toString()).toBytes(), answer.body().getBytes()));
+        whole.onSent().run();
     }
 }

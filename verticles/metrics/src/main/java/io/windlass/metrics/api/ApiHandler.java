@@ -87,7 +87,7 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
         // curl labels every body as a form; only the paths of Prometheus take one.
         boolean isForm =
                 request.path().startsWith("/api/v1/")
-                        && !(call instanceof WriteApi)
+                        && !request.path().equals("/api/v1/write")
                         && type != null
                         && type.toLowerCase(Locale.ROOT).startsWith(FORM);
         String form = isForm ? new String(bytes, StandardCharsets.UTF_8) : "";

@@ -24,6 +24,7 @@ public final class MetricsHandlers {
     private final ApiHandler.Shared questions;
     private final ApiHandler.Shared writes;
     private final ApiHandler.Shared shared;
+    private final ApiForwarder forwarder;
     private final List<DescribedHandler> all = new ArrayList<>();
 
     /**
@@ -52,11 +53,12 @@ public final class MetricsHandlers {
             ApiHandler.Shared shared,
             Parts parts) {
         this.writes = writes;
+        this.forwarder = parts.forwarder();
         this.questions = questions;
         this.shared = shared;
         ask(parts.query());
         show(parts);
-        keep(parts.write(), parts.store(), parts.forwarder());
+        keep(parts.write(), parts.store());
         scrape(parts.scrape());
     }
 
@@ -99,7 +101,7 @@ public final class MetricsHandlers {
     private void show(Parts parts) {
         get(
                 path("GET /api/v1/metadata", "Lists the metric metadata").may("metric", "limit"),
-                parts.query()::metadata);
+                held("metadata", parts.query()::metadata));
         get(
                 path("GET /api/v1/targets", "Lists the scrape targets"),
                 parts.forwarder().byLeader("targets", parts.scrape()::targets));
@@ -115,14 +117,18 @@ public final class MetricsHandlers {
                 asked -> ApiAnswer.text(OK, "Windlass is ready.\n"));
     }
 
-    private void keep(RemoteWrite write, StoreApi store, ApiForwarder forwarder) {
+    private void keep(RemoteWrite write, StoreApi store) {
         add(
                 path(
                                 "POST /api/v1/write",
                                 "Receives samples by remote write 1.0, compressed with snappy")
                         .takes("application/x-protobuf")
                         .answers(DONE, ""),
-                new ApiHandler(writes, Scope.WRITE, WriteApi.BODY_BYTES, new WriteApi(write)));
+                new ApiHandler(
+                        writes,
+                        Scope.WRITE,
+                        WriteApi.BODY_BYTES,
+                        forwarder.toHolder("write", writes.workers(), new WriteApi(write))));
         DescribedPath delete =
                 path("POST /api/v1/admin/tsdb/delete_series", "Deletes samples of series")
                         .needs(MATCH)
@@ -139,7 +145,9 @@ public final class MetricsHandlers {
         operate(clean, asked -> ApiAnswer.DONE);
         operate(clean.by("PUT"), asked -> ApiAnswer.DONE);
         String retention = "/v1/retention";
-        get(path("GET " + retention, "Reads the retention of samples"), own(store::retention));
+        get(
+                path("GET " + retention, "Reads the retention of samples"),
+                own(held("read retention", own(store::retention))));
         operate(
                 path("PUT " + retention, "Sets the retention of samples").takes(DescribedPath.JSON),
                 own(forwarder.byAll("retention", store::putRetention)));
@@ -148,7 +156,7 @@ public final class MetricsHandlers {
                                 "GET /v1/cardinality",
                                 "Lists the metrics and labels with the highest cardinality")
                         .may("limit"),
-                own(store::cardinality));
+                own(held("cardinality", own(store::cardinality))));
     }
 
     private void scrape(ScrapeApi scrape) {
@@ -188,9 +196,14 @@ public final class MetricsHandlers {
     }
 
     /** Serves a query by GET, and by POST for those too long for a URL. */
-    private void ask(DescribedPath path, ApiHandler.Call call) {
+    private void ask(DescribedPath path, ApiHandler.Call own) {
+        ApiHandler.Call call = forwarder.byHolder(path.path(), questions.workers(), own);
         add(path, new ApiHandler(questions, Scope.READ, 0, call));
         add(path.by("POST"), new ApiHandler(questions, Scope.READ, FORM_BYTES, call));
+    }
+
+    private ApiHandler.Call held(String name, ApiHandler.Call call) {
+        return forwarder.byHolder(name, shared.workers(), call);
     }
 
     private void get(DescribedPath path, ApiHandler.Call call) {

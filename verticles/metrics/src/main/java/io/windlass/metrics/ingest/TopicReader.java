@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Moves samples from a topic to the store. Messages are acknowledged after their samples are on
@@ -51,21 +52,25 @@ public final class TopicReader {
                         name + " has samples that are skipped", name + " has valid samples again");
     }
 
-    /** Reads until {@link #stop}. */
-    public synchronized void run() {
+    /** Reads until {@link #stop}, and pauses while this node keeps no samples. */
+    public synchronized void runWhile(BooleanSupplier isHolder) {
         if (isStopped) {
+            return;
+        }
+        if (!isHolder.getAsBoolean()) {
+            vertx.setTimer(RETRY_MILLIS, timer -> runWhile(isHolder));
             return;
         }
         worker.executeBlocking(this::turn, false)
                 .onSuccess(
                         done -> {
                             reading.succeeded();
-                            run();
+                            runWhile(isHolder);
                         })
                 .onFailure(
                         failure -> {
                             reading.failed(failure);
-                            vertx.setTimer(RETRY_MILLIS, timer -> run());
+                            vertx.setTimer(RETRY_MILLIS, timer -> runWhile(isHolder));
                         });
     }
 

@@ -89,6 +89,11 @@ final class PeerSamples {
         return found;
     }
 
+    /** Whether no sample of the peer is known to be missing. */
+    boolean isComplete() {
+        return asked.isEmpty() && missing.isEmpty();
+    }
+
     /** The next request to the peer, if one is due. */
     Optional<Place> question(long nowMillis) {
         if (asked.isEmpty() && missing.isPresent()) {

@@ -19,9 +19,10 @@ public final class RemoteOutputs {
      * @param to where samples go
      * @param clock milliseconds since 1970
      */
-    public RemoteOutputs(Vertx vertx, Goals to, SampleStores stores, LongSupplier clock) {
+    public RemoteOutputs(
+            Vertx vertx, Goals to, SampleHolding holding, SampleStores stores, LongSupplier clock) {
         this.stores = stores;
-        this.copies = new ReplicationWorker(vertx, to.nodes(), stores, clock);
+        this.copies = new ReplicationWorker(vertx, holding, stores, clock);
         this.forwarding =
                 to.forward()
                         .map(

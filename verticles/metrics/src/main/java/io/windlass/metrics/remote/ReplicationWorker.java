@@ -21,6 +21,7 @@ public final class ReplicationWorker {
 
     private final Vertx vertx;
     private final ClusterPeers nodes;
+    private final SampleHolding holding;
     private final SampleStores stores;
     private final LongSupplier clock;
     private final WorkerExecutor workers;
@@ -38,9 +39,10 @@ public final class ReplicationWorker {
      * @param clock milliseconds since 1970
      */
     public ReplicationWorker(
-            Vertx vertx, ClusterPeers nodes, SampleStores stores, LongSupplier clock) {
+            Vertx vertx, SampleHolding holding, SampleStores stores, LongSupplier clock) {
         this.vertx = vertx;
-        this.nodes = nodes;
+        this.holding = holding;
+        this.nodes = holding.nodes();
         this.stores = stores;
         this.clock = clock;
         this.waiting = stores.room().arriving().share(stores.room().arriving().limit() / 3);
@@ -57,6 +59,7 @@ public final class ReplicationWorker {
                         () -> new SampleReplication(link, nodes.others(), stores, clock))
                 .map(
                         copies -> {
+                            copies.sendOnlyTo(nodes::holds);
                             link.open((node, message) -> received(copies, node, message));
                             vertx.setPeriodic(TURN_MILLIS, timer -> turn(copies));
                             return null;
@@ -67,7 +70,12 @@ public final class ReplicationWorker {
         if (!isStopped && isTurning.compareAndSet(false, true)) {
             workers.executeBlocking(
                             () -> {
-                                copies.turn();
+                                holding.turn(copies);
+                                if (holding.isHolder()) {
+                                    copies.turn();
+                                } else {
+                                    copies.beat();
+                                }
                                 return null;
                             },
                             false)

@@ -16,10 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
- * Keeps the same samples on all nodes: each sends what it has added to the others, and asks them
- * for what it has missed.
+ * Keeps the same samples on all holders: each node sends them what it has added, and they ask for
+ * what they have missed.
  *
  * <pre>
  *   added    0 u8 | start u64 | number u64 | tenant u32 | samples     none: a sign of life
@@ -47,6 +48,8 @@ public final class SampleReplication {
     private final long start;
     private final Map<String, PeerSamples> arrivals = new HashMap<>();
     private long number;
+    private volatile Predicate<String> isHolder = node -> true;
+    private boolean isFetching;
 
     /**
      * Replicates between this node and others.
@@ -97,7 +100,41 @@ public final class SampleReplication {
 
     private synchronized void send(byte[] samples) {
         byte[] head = new Sink(HEAD_BYTES).u8(ADDED).u64(start).u64(number++).toBytes();
-        others.forEach(node -> link.send(node, List.of(head, samples)));
+        others.stream().filter(isHolder).forEach(node -> link.send(node, List.of(head, samples)));
+    }
+
+    /** Sends samples only to the nodes that {@code holders} accepts. */
+    void sendOnlyTo(Predicate<String> holders) {
+        isHolder = holders;
+    }
+
+    /**
+     * Begins or continues to fetch all samples; true when every holder and every reachable node has
+     * sent its own.
+     */
+    boolean fetchAll() {
+        boolean isDone = isFetching;
+        for (String node : others) {
+            PeerSamples arrival = arrivals.get(node);
+            synchronized (arrival) {
+                if (!isFetching) {
+                    arrival.missing(0);
+                }
+                isDone &= arrival.isComplete() || !(isHolder.test(node) || link.isReachable(node));
+            }
+        }
+        isFetching = !isDone;
+        return isDone;
+    }
+
+    /** Lets the next {@link #fetchAll} begin anew. */
+    void stopFetching() {
+        isFetching = false;
+    }
+
+    /** Sends a heartbeat, as a node does that keeps no samples but its own. */
+    void beat() {
+        send(new byte[0]);
     }
 
     /** Sends a heartbeat and requests missing samples. Called every second. */

@@ -13,6 +13,7 @@ public final class Codecs {
     private final Map<String, Feature<?>> features = new HashMap<>();
     private final Map<Feature<?>, CommandCodec<?>> commands = new HashMap<>();
     private final ReplyCodec replies;
+    private final ValueCodec values;
 
     /**
      * The codecs of these features.
@@ -27,6 +28,7 @@ public final class Codecs {
             rejections.addAll(feature.rejections());
         }
         this.replies = new ReplyCodec(rejections);
+        this.values = new ValueCodec(all, replies);
     }
 
     /** Looks up a feature by name. */
@@ -46,5 +48,10 @@ public final class Codecs {
     /** Returns the reply codec. */
     public ReplyCodec replies() {
         return replies;
+    }
+
+    /** Returns the codec of relayed values. */
+    public ValueCodec values() {
+        return values;
     }
 }

@@ -27,7 +27,9 @@ public record RequestHeader(Form form, int partition, String feature) {
         /** Packed commands, as received on the binary port. */
         PACKED(1),
         /** Asks which node leads the partition. */
-        LEADER(2);
+        LEADER(2),
+        /** A step of a relayed task, see {@link io.windlass.edge.cluster.relay}. */
+        RELAY(3);
 
         private final int code;
 

@@ -151,4 +151,9 @@ public final class KafkaTrails implements Trails {
                                 })
                         .toString());
     }
+
+    @Override
+    public Optional<Trails> of(Thing thing) {
+        return kept.of(thing);
+    }
 }

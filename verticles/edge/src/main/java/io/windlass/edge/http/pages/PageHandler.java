@@ -63,17 +63,11 @@ public record PageHandler<S>(
                                                 request,
                                                 Permission.of(feature.access().system(), scope)));
         Optional<Caller> caller = entry.map(HttpGate.Entry::caller);
-        int tenant = caller.map(Caller::tenant).orElse(0);
+        PageHead head = PageHead.of(page, caller.map(Caller::tenant).orElse(0), path, request);
         if (page.reader() instanceof Page.PartsReader<S> reader
                 && entry.flatMap(HttpGate.Entry::refusal).isEmpty()
                 && BodyCollector.unexpected(request).isEmpty()) {
-            new PageUpload<>(
-                            this,
-                            caller,
-                            reader,
-                            new PageVisit(request, tenant, path, new byte[0], service),
-                            startNanos)
-                    .begin();
+            new PageUpload<>(this, caller, reader, request, head, startNanos).begin();
             return;
         }
         new BodyCollector(
@@ -83,7 +77,8 @@ public record PageHandler<S>(
                             @Override
                             public void body(byte[] bytes) {
                                 serve(
-                                        new PageVisit(request, tenant, path, bytes, service),
+                                        request,
+                                        new PageVisit(head, bytes, service, true),
                                         caller,
                                         startNanos);
                             }
@@ -96,9 +91,10 @@ public record PageHandler<S>(
                 .begin(entry.flatMap(HttpGate.Entry::refusal));
     }
 
-    private void serve(PageVisit visit, Optional<Caller> caller, long startNanos) {
+    private void serve(
+            HttpServerRequest http, PageVisit visit, Optional<Caller> caller, long startNanos) {
         Responder.attempt(
-                visit.http().response(),
+                http.response(),
                 () -> {
                     Page.Reading<S> reading = page.reader().read(visit);
                     service.call(
@@ -107,45 +103,44 @@ public record PageHandler<S>(
                             visit,
                             reply ->
                                     record(
-                                            visit,
+                                            http,
                                             caller,
                                             reply,
-                                            () ->
-                                                    Responder.attempt(
-                                                            visit.http().response(),
-                                                            () ->
-                                                                    meter.answered(
-                                                                            send(
-                                                                                    visit, reading,
-                                                                                    reply),
-                                                                            startNanos))));
+                                            () -> answer(http, reading, reply, startNanos)));
                 });
     }
 
-    void record(PageVisit visit, Optional<Caller> caller, Reply reply, Runnable then) {
+    private void answer(
+            HttpServerRequest http, Page.Reading<S> reading, Reply reply, long startNanos) {
+        Responder.attempt(
+                http.response(),
+                () ->
+                        meter.answered(
+                                send(http, reading.shown().apply(reply.answer()), reply),
+                                startNanos));
+    }
+
+    void record(HttpServerRequest http, Optional<Caller> caller, Reply reply, Runnable then) {
         if (page.method() != Endpoint.Method.GET
                 && page.scope().equals(Optional.of(Endpoint.Scope.OPERATE))) {
             caller.orElseThrow()
-                    .record(HttpGate.action(visit.http()), Problem.statusOf(reply.answer()), then);
+                    .record(HttpGate.action(http), Problem.statusOf(reply.answer()), then);
         } else {
             then.run();
         }
     }
 
-    static int send(PageVisit visit, Page.Reading<?> reading, Reply reply) {
-        Optional<PageAnswer> shown = reading.shown().apply(reply.answer());
+    static int send(HttpServerRequest http, Optional<PageAnswer> shown, Reply reply) {
+
         if (shown.isEmpty()) {
-            return Responder.send(visit.http().response(), reply);
+            return Responder.send(http.response(), reply);
         }
         PageAnswer answer = shown.get();
-        answer.headers().forEach(visit.http().response()::putHeader);
-        visit.http().response().putHeader("Content-Security-Policy", NOTHING_ELSE);
-        visit.http().response().putHeader("Cache-Control", "no-store");
+        answer.headers().forEach(http.response()::putHeader);
+        http.response().putHeader("Content-Security-Policy", NOTHING_ELSE);
+        http.response().putHeader("Cache-Control", "no-store");
         Responder.send(
-                visit.http().response(),
-                answer.status(),
-                answer.type(),
-                Buffer.buffer(answer.body()));
+                http.response(), answer.status(), answer.type(), Buffer.buffer(answer.body()));
         return answer.status();
     }
 }

@@ -7,10 +7,13 @@ import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.request.Problem;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.protocol.Page;
+import io.windlass.kernel.protocol.PageAnswer;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Passes a large body to a page part by part, and reads no further while a part is served. Used on
@@ -25,6 +28,7 @@ final class PageUpload<S> {
     private final PageVisit visit;
     private final HttpServerRequest request;
     private final Page.Parts<S> parts;
+    private final Optional<Page.Relayed> relayed;
     private final long startNanos;
     private Buffer part = Buffer.buffer();
     private int reservedBytes;
@@ -36,12 +40,20 @@ final class PageUpload<S> {
             PageHandler<S> handler,
             Optional<Caller> caller,
             Page.PartsReader<S> reader,
-            PageVisit visit,
+            HttpServerRequest request,
+            PageHead head,
             long startNanos) {
         this.handler = handler;
         this.caller = caller;
-        this.visit = visit;
-        this.request = visit.http();
+        this.visit = new PageVisit(head, new byte[0], handler.service(), false);
+        this.request = request;
+        this.relayed =
+                handler.service()
+                        .uploads()
+                        .relay(
+                                handler.feature(),
+                                reader.route(visit),
+                                new PageVisit(head, new byte[0], handler.service(), true));
         this.parts = reader.open(visit);
         this.startNanos = startNanos;
     }
@@ -94,6 +106,20 @@ final class PageUpload<S> {
         if (!isLast) {
             request.pause();
         }
+        if (relayed.isPresent()) {
+            relayed.get()
+                    .next(
+                            bytes,
+                            isLast,
+                            answer ->
+                                    attempt(
+                                            () ->
+                                                    served(
+                                                            any -> Optional.empty(),
+                                                            Reply.of(answer),
+                                                            isLast)));
+            return;
+        }
         Vertx.currentContext()
                 .executeBlocking(() -> parts.next(bytes, isLast), false)
                 .onSuccess(reading -> attempt(() -> serve(reading, isLast)))
@@ -106,16 +132,23 @@ final class PageUpload<S> {
                         handler.feature(),
                         reading.verb(),
                         visit,
-                        reply -> attempt(() -> served(reading, reply, isLast)));
+                        reply -> attempt(() -> served(reading.shown(), reply, isLast)));
     }
 
-    private void served(Page.Reading<S> reading, Reply reply, boolean isLast) {
+    private void served(Function<Answer, Optional<PageAnswer>> shown, Reply reply, boolean isLast) {
         if (isLast || !reply.isAccepted()) {
             handler.record(
-                    visit,
+                    request,
                     caller,
                     reply,
-                    () -> attempt(() -> answered(PageHandler.send(visit, reading, reply))));
+                    () ->
+                            attempt(
+                                    () ->
+                                            answered(
+                                                    PageHandler.send(
+                                                            request,
+                                                            shown.apply(reply.answer()),
+                                                            reply))));
             return;
         }
         isServing = false;

@@ -11,6 +11,7 @@ import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.listener.LargeReply;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
@@ -40,6 +41,8 @@ public record WatchHandler<S>(
     /** The client has nothing to say but a new token. */
     private static final int RENEWAL_BYTES_MAX = 16 * 1_024;
 
+    private record Wanted<S>(Verb.Watching<S> watching, Request request) {}
+
     /** Creates the handler for a watch endpoint. */
     public static <S> WatchHandler<S> of(
             Feature<S> feature,
@@ -61,35 +64,38 @@ public record WatchHandler<S>(
 
     @Override
     public void open(HttpServerRequest request, List<String> path, long startNanos) {
-        reader.read(request, path).ifPresent(read -> open(request, verb.reader().read(read)));
+        reader.read(request, path).ifPresent(read -> open(request, read));
     }
 
-    private void open(HttpServerRequest request, Read<Verb.Watching<S>> read) {
+    private void open(HttpServerRequest request, Request parsed) {
+        Read<Verb.Watching<S>> read = verb.reader().read(parsed);
         if (read instanceof Read.Bad<Verb.Watching<S>> bad) {
             Responder.send(request.response(), Problem.of(bad.why()));
             return;
         }
         Verb.Watching<S> watching = ((Read.Good<Verb.Watching<S>>) read).value();
+        Wanted<S> watch = new Wanted<>(watching, parsed);
         // A connection can only become a WebSocket while its request has not ended.
         request.pause();
-        service.ask(
+        service.call(
                 feature,
-                watching.first(),
+                verb,
+                parsed,
                 reply -> {
                     request.resume();
-                    Responder.attempt(request.response(), () -> answer(request, watching, reply));
+                    Responder.attempt(request.response(), () -> answer(request, watch, reply));
                 });
     }
 
-    private void answer(HttpServerRequest request, Verb.Watching<S> watching, Reply reply) {
+    private void answer(HttpServerRequest request, Wanted<S> watch, Reply reply) {
         if (reply.isAccepted()) {
-            begin(request, watching);
+            begin(request, watch);
         } else {
             Responder.send(request.response(), reply);
         }
     }
 
-    private void begin(HttpServerRequest request, Verb.Watching<S> watching) {
+    private void begin(HttpServerRequest request, Wanted<S> watch) {
         if (request.response().closed()) {
             // The client has already disconnected, so a close handler would never run.
             return;
@@ -99,7 +105,7 @@ public record WatchHandler<S>(
                     request,
                     QUEUE_BYTES,
                     socket -> {
-                        begin(socket, watching);
+                        begin(socket, watch);
                         socket.read(RENEWAL_BYTES_MAX, ignored -> {});
                     });
         } else {
@@ -107,13 +113,13 @@ public record WatchHandler<S>(
             if (request.method().equals(HttpMethod.HEAD)) {
                 request.response().end();
             } else {
-                begin(events, watching);
+                begin(events, watch);
             }
         }
     }
 
-    private void begin(PushConnection line, Verb.Watching<S> watching) {
+    private void begin(PushConnection line, Wanted<S> watch) {
         new NewsFeed(line, rendering, unread.get())
-                .begin(onNews -> service.watch(feature, watching, onNews));
+                .begin(onNews -> service.watch(feature, watch.watching, watch.request, onNews));
     }
 }

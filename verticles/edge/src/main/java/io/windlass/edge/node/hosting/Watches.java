@@ -11,10 +11,12 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Watcher;
 import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -35,6 +37,9 @@ public final class Watches {
 
     /** The watchers still to be polled in this round. */
     private final Queue<Open<?>> round = new ArrayDeque<>();
+
+    /** The questions that wait for news, and must not outlast the replica. */
+    private final Set<Runnable> waiting = new HashSet<>();
 
     /** Whether another round is needed. */
     private boolean isDue;
@@ -70,15 +75,32 @@ public final class Watches {
      *
      * @param onNews called on the partition's loop; an empty list means that the watcher threw an
      *     exception and has ended
+     * @param onLeft called on any thread when the watcher has ended because the replica has left
      */
     public <S> Watch add(
             PartitionVerticle verticle,
             Feature<S> feature,
             Watcher<S> watcher,
-            Consumer<List<Document>> onNews) {
-        Open<S> open = new Open<>(verticle, feature, watcher, onNews);
+            Consumer<List<Document>> onNews,
+            Runnable onLeft) {
+        Open<S> open = new Open<>(verticle, feature, watcher, onNews, onLeft);
         open.next();
         return open;
+    }
+
+    /** Runs {@code onLeft} when the replica leaves; the result cancels that. */
+    public Runnable awaitDeparture(Runnable onLeft) {
+        waiting.add(onLeft);
+        return () -> waiting.remove(onLeft);
+    }
+
+    /** Ends all watchers and waits, because the replica has left this node. */
+    public void departed() {
+        List.copyOf(waiting).forEach(Runnable::run);
+        waiting.clear();
+        all.forEach(Open::leave);
+        all.clear();
+        round.clear();
     }
 
     private void look(Partition partition) {
@@ -106,6 +128,8 @@ public final class Watches {
         private final Feature<S> feature;
         private final Watcher<S> watcher;
         private final Consumer<List<Document>> onNews;
+        private final Runnable onLeft;
+        private final AtomicBoolean hasLeft = new AtomicBoolean();
         private volatile boolean hasRoom;
         private volatile boolean hasEnded;
 
@@ -113,7 +137,9 @@ public final class Watches {
                 PartitionVerticle verticle,
                 Feature<S> feature,
                 Watcher<S> watcher,
-                Consumer<List<Document>> onNews) {
+                Consumer<List<Document>> onNews,
+                Runnable onLeft) {
+            this.onLeft = onLeft;
             this.verticle = verticle;
             this.feature = feature;
             this.watcher = watcher;
@@ -124,12 +150,24 @@ public final class Watches {
         @Override
         public void next() {
             hasRoom = true;
-            if (!verticle.send(this::join)) {
+            if (!verticle.isLocal()) {
+                leave();
+            } else if (!verticle.send(this::join)) {
                 loop.schedule(this::next, PAUSE_NANOS);
             }
         }
 
+        private void leave() {
+            hasEnded = true;
+            if (hasLeft.compareAndSet(false, true)) {
+                onLeft.run();
+            }
+        }
+
         private void join(Partition partition) {
+            if (!verticle.isLocal()) {
+                leave();
+            }
             if (hasEnded) {
                 return;
             }

@@ -1,116 +1,132 @@
 package io.windlass.edge.node.routing;
 
-import static io.windlass.edge.node.routing.NodeReplies.behind;
-import static io.windlass.edge.node.routing.NodeReplies.full;
-
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.PartitionVerticle;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.RunService;
+import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Moment;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Executes a batch of queries with one request and one reply message per partition.
- *
- * @param feature the feature to query
- * @param partitions the partitions of its group
- * @param callers returns replies to the calling loop
+ * Asks this node's replica of one partition, on its loop. Queries beyond a time slice of a few
+ * milliseconds are deferred, to keep the loop responsive and to bound the memory for answers.
  */
-record AskRun<S>(Feature<S> feature, List<PartitionVerticle> partitions, ReplyMailboxes callers) {
-    /** Executes the queries; {@code onReplies} is called on the caller's loop. */
-    void start(
-            List<Read<Verb.Inquiry<S>>> inquiries,
-            Freshness freshness,
+final class AskRun<S> {
+    private static final long STEP_NANOS = 2_000_000;
+
+    private final Feature<S> feature;
+    private final PartitionVerticle partition;
+    private final List<Question<S>> questions;
+    private final Optional<SharedWait> wait;
+    private final Consumer<List<Reply>> onReplies;
+    private final Reply[] replies;
+    private int open;
+
+    AskRun(
+            Feature<S> feature,
+            PartitionVerticle partition,
+            List<Question<S>> questions,
+            Optional<SharedWait> wait,
             Consumer<List<Reply>> onReplies) {
-        SplitByPartition<Verb.Inquiry<S>> shares =
-                new SplitByPartition<>(partitions.size(), inquiries.size());
-        inquiries.forEach(shares::add);
-        shares.send(callers.home(), share -> send(share, freshness), onReplies);
+        this.feature = feature;
+        this.partition = partition;
+        this.questions = questions;
+        this.wait = wait;
+        this.onReplies = onReplies;
+        this.replies = new Reply[questions.size()];
+        this.open = replies.length;
     }
 
-    private void send(SplitByPartition.Share<Verb.Inquiry<S>> share, Freshness freshness) {
-        int count = share.items().size();
-        ReplyWay<List<Reply>> way = callers.home(share.onReplies(), NodeReplies.failed(count));
-        Part<S> part = new Part<>(feature, share.items(), way);
-        boolean isSent =
-                partitions
-                        .get(share.partition())
-                        .read(
-                                freshness,
-                                here ->
-                                        here.ifPresentOrElse(
-                                                part::run, () -> way.accept(all(count, behind()))));
-        if (!isSent) {
-            way.accept(all(count, full()));
+    /** Any thread. */
+    void start(Freshness freshness) {
+        if (!partition.read(
+                freshness,
+                here -> here.ifPresentOrElse(this::run, () -> refuse(NodeReplies.behind())))) {
+            refuse(NodeReplies.full());
         }
     }
 
-    private static List<Reply> all(int count, Reply reply) {
-        return Collections.nCopies(count, reply);
+    private void refuse(Reply reply) {
+        onReplies.accept(NodeReplies.repeated(replies.length, reply));
     }
 
-    /**
-     * The queries for one partition, run on its loop. Queries beyond a time slice of a few
-     * milliseconds are deferred, to keep the loop responsive and to bound the memory for answers.
-     */
-    private static final class Part<S> {
-        private static final long STEP_NANOS = 2_000_000;
-
-        private final Feature<S> feature;
-        private final List<Verb.Inquiry<S>> inquiries;
-        private final Consumer<List<Reply>> onReplies;
-        private final Reply[] replies;
-        private int open;
-
-        Part(Feature<S> feature, List<Verb.Inquiry<S>> inquiries, Consumer<List<Reply>> onReplies) {
-            this.feature = feature;
-            this.inquiries = inquiries;
-            this.onReplies = onReplies;
-            this.replies = new Reply[inquiries.size()];
-            this.open = replies.length;
-        }
-
-        void run(Partition rows) {
-            long since = System.nanoTime();
-            ask(rows, 0);
-            for (int place = 1; place < replies.length; place++) {
-                if (System.nanoTime() - since > STEP_NANOS) {
-                    answered(place, RunService.LATER);
-                } else {
-                    ask(rows, place);
-                }
+    private void run(Partition rows) {
+        long since = System.nanoTime();
+        ask(rows, 0);
+        for (int place = 1; place < replies.length; place++) {
+            if (System.nanoTime() - since > STEP_NANOS) {
+                answered(place, RunService.LATER);
+            } else {
+                ask(rows, place);
             }
         }
+    }
 
-        private void ask(Partition rows, int place) {
-            Question<S> question = inquiries.get(place).question();
-            try {
-                rows.ask(feature, question, reply -> answered(place, reply));
-            } catch (RuntimeException | Error exception) {
-                InternalErrors.ROUTING.add(exception);
-                answered(place, NodeReplies.failed());
-            }
+    private void ask(Partition rows, int place) {
+        try {
+            rows.ask(feature, new Asked(questions.get(place)), reply -> answered(place, reply));
+        } catch (RuntimeException | Error exception) {
+            InternalErrors.ROUTING.add(exception);
+            answered(place, NodeReplies.failed());
+        }
+    }
+
+    /** Records a reply, which may arrive later from disk; only the first per query counts. */
+    private void answered(int place, Reply reply) {
+        if (replies[place] != null) {
+            return;
+        }
+        replies[place] = reply;
+        open--;
+        if (open == 0) {
+            onReplies.accept(Arrays.asList(replies));
+        }
+    }
+
+    /** A question that waits for news only as long as its caller does, and as the replica stays. */
+    private final class Asked implements Question<S> {
+        private final Question<S> question;
+
+        Asked(Question<S> question) {
+            this.question = question;
         }
 
-        /** Records a reply, which may arrive later from disk; only the first per query counts. */
-        private void answered(int place, Reply reply) {
-            if (replies[place] != null) {
-                return;
+        @Override
+        public void need(S committed) {
+            question.need(committed);
+        }
+
+        @Override
+        public Finding<S> ask(S committed, Moment now) {
+            if (!partition.isLocal()) {
+                return new Finding.Found<>(NodeReplies.behind().answer());
             }
-            replies[place] = reply;
-            open--;
-            if (open == 0) {
-                onReplies.accept(Arrays.asList(replies));
+            return limited(question.ask(committed, now));
+        }
+
+        private Finding<S> limited(Finding<S> finding) {
+            if (finding instanceof Finding.Traced<S> traced) {
+                return new Finding.Traced<>(log -> traced.trace().read(log).andThen(this::limited));
             }
+            if (!(finding instanceof Finding.Awaited<S> awaited)) {
+                return finding;
+            }
+            if (wait.filter(SharedWait::hasEnded).isPresent()) {
+                return new Finding.Found<>(awaited.otherwise());
+            }
+            Finding.News news = awaited.news().or(partition.watches()::awaitDeparture);
+            return new Finding.Awaited<>(
+                    wait.map(shared -> news.or(shared::await)).orElse(news),
+                    awaited.waitNanos(),
+                    awaited.otherwise());
         }
     }
 }

@@ -3,13 +3,11 @@ package io.windlass.edge.node.routing;
 import io.vertx.core.Vertx;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
-import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.endpoint.Follower;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Reply;
-import io.windlass.kernel.partition.Service;
+import io.windlass.kernel.partition.RunService;
 import io.windlass.kernel.partition.Watch;
-import io.windlass.kernel.query.Follower;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -21,24 +19,23 @@ final class FollowRun<S> implements Watch {
     private static final long PAUSE_MILLIS = 500;
 
     private final Vertx vertx;
-    private final Service service;
+    private final RunService service;
     private final Feature<S> feature;
-    private final Route route;
+
     private final Follower<S> follower;
     private final Consumer<List<Document>> onNews;
     private boolean hasEnded;
 
     FollowRun(
             Vertx vertx,
-            Service service,
+            RunService service,
             Feature<S> feature,
-            Route route,
             Follower<S> follower,
             Consumer<List<Document>> onNews) {
         this.vertx = vertx;
         this.service = service;
         this.feature = feature;
-        this.route = route;
+
         this.follower = follower;
         this.onNews = onNews;
     }
@@ -52,7 +49,7 @@ final class FollowRun<S> implements Watch {
     @Override
     public void next() {
         if (!hasEnded) {
-            service.ask(feature, new Verb.Inquiry<>(route, follower.question()), this::answered);
+            service.run(feature, follower.next(), this::answered);
         }
     }
 

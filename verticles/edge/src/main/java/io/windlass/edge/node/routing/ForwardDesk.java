@@ -30,7 +30,8 @@ import java.util.stream.IntStream;
 record ForwardDesk(
         Forwarding forwarding,
         HostedGroups groups,
-        IntFunction<Optional<PartitionVerticle>> partitions)
+        IntFunction<Optional<PartitionVerticle>> partitions,
+        Relay relay)
         implements PeerCalls.Server {
     /** See {@link RequestHeader}. */
     private static final byte[] NOT_HERE = {};
@@ -39,6 +40,10 @@ record ForwardDesk(
     public void serve(String node, byte[] request, Consumer<byte[]> onAnswer) {
         Source source = new Source(request);
         RequestHeader heading = RequestHeader.read(source);
+        if (heading.form() == RequestHeader.Form.RELAY) {
+            relay.serve(node, heading.partition(), source, onAnswer);
+            return;
+        }
         Optional<PartitionVerticle> replica = partitions.apply(heading.partition());
         if (heading.form() == RequestHeader.Form.LEADER) {
             Optional<String> leader = replica.flatMap(one -> one.leadership().leader().node());

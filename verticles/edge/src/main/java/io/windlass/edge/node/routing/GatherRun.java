@@ -1,96 +1,122 @@
 package io.windlass.edge.node.routing;
 
-import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.partition.Freshness;
-import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Position;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.Question;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
-/** Asks one partition after the other, in rounds, until there is an answer. */
+/**
+ * Asks the partitions in rounds until there is an answer: one after the other, or all at once for a
+ * joined gathering. Used on the caller's loop, to which the replies come.
+ */
 final class GatherRun<S> {
-    private final Feature<S> feature;
-    private final List<PartitionVerticle> partitions;
+    private final int partitions;
     private final Verb.Gathering<S> gathering;
-    private final Freshness freshness;
+    private final Asker<S> asker;
     private final ReplyWay<Reply> onReply;
-    private final SortedMap<Integer, Position> seen = new TreeMap<>();
-    private int index;
+
+    /** The newest reply of each partition that was asked, by its index. */
+    private final SortedMap<Integer, Reply> replies = new TreeMap<>();
+
+    private int open;
+
+    /** Asks one partition. */
+    @FunctionalInterface
+    interface Asker<S> {
+        /** Asks the partition at an index for rows that are no older than {@code seen}. */
+        void ask(int index, Question<S> question, List<Position> seen, Consumer<Reply> onReply);
+    }
 
     /**
-     * @param partitions the partitions of the feature's group, in order
+     * @param partitions the number of partitions
      * @param onReply returns the reply to the caller
      */
     GatherRun(
-            Feature<S> feature,
-            List<PartitionVerticle> partitions,
-            Verb.Gathering<S> gathering,
-            Freshness freshness,
-            ReplyWay<Reply> onReply) {
-        this.feature = feature;
+            int partitions, Verb.Gathering<S> gathering, Asker<S> asker, ReplyWay<Reply> onReply) {
         this.partitions = partitions;
         this.gathering = gathering;
-        this.freshness = freshness;
+        this.asker = asker;
         this.onReply = onReply;
     }
 
     void start() {
-        askNext();
+        if (!gathering.isJoined()) {
+            askFrom(0);
+            return;
+        }
+        open = partitions;
+        List<BoundLookup<S>> questions =
+                IntStream.range(0, partitions).mapToObj(gathering::question).toList();
+        for (int index = 0; index < partitions; index++) {
+            ask(index, questions.get(index), reply -> joined());
+        }
     }
 
-    private void askNext() {
-        while (index < partitions.size() && !gathering.asks(index, partitions.size())) {
-            index++;
-        }
-        if (index == partitions.size()) {
+    private void askFrom(int first) {
+        OptionalInt next =
+                IntStream.range(first, partitions)
+                        .filter(index -> gathering.asks(index, partitions))
+                        .findFirst();
+        if (next.isEmpty()) {
             endRound();
             return;
         }
-        boolean isSent =
-                partitions
-                        .get(index)
-                        .read(
-                                freshness,
-                                here ->
-                                        here.ifPresentOrElse(
-                                                rows -> onReply.attempt(() -> ask(rows)),
-                                                () -> onReply.accept(NodeReplies.behind())));
-        if (!isSent) {
-            onReply.accept(NodeReplies.full());
-        }
+        int index = next.getAsInt();
+        ask(
+                index,
+                gathering.question(index),
+                reply -> {
+                    if (reply.isAccepted()) {
+                        askFrom(index + 1);
+                    } else {
+                        onReply.accept(reply);
+                    }
+                });
     }
 
-    private void ask(Partition rows) {
-        rows.ask(feature, gathering.question(index), this::answered);
+    private void ask(int index, Question<S> question, Consumer<Reply> then) {
+        List<Position> seen =
+                replies.containsKey(index) ? replies.get(index).positions() : List.of();
+        asker.ask(
+                index,
+                question,
+                seen,
+                reply -> {
+                    replies.put(index, reply);
+                    onReply.attempt(() -> then.accept(reply));
+                });
     }
 
-    private void answered(Reply reply) {
-        onReply.attempt(() -> told(reply));
-    }
-
-    private void told(Reply reply) {
-        if (reply.isAccepted()) {
-            reply.positions().forEach(at -> seen.put(at.partition(), at));
-            index++;
-            askNext();
-        } else {
-            onReply.accept(reply);
+    private void joined() {
+        if (--open == 0) {
+            replies.values().stream()
+                    .filter(one -> !one.isAccepted())
+                    .findFirst()
+                    .ifPresentOrElse(onReply, this::endRound);
         }
     }
 
     private void endRound() {
         Optional<Answer> answer = gathering.answer();
         if (answer.isPresent()) {
-            onReply.accept(new Reply(answer.get(), List.copyOf(seen.values()), false));
+            onReply.accept(
+                    new Reply(
+                            answer.get(),
+                            replies.values().stream()
+                                    .flatMap(one -> one.positions().stream())
+                                    .toList(),
+                            false));
         } else {
-            index = 0;
-            askNext();
+            start();
         }
     }
 }

@@ -55,6 +55,11 @@ final class HostedGroups {
         return groups.values().stream().flatMap(group -> group.partitions().stream()).toList();
     }
 
+    /** The partition with a number, if its group exists. */
+    Optional<PartitionVerticle> numbered(int number) {
+        return all().stream().filter(one -> one.settings().number() == number).findFirst();
+    }
+
     /** The partitions of a feature, in order of number; none if its group is not there. */
     List<PartitionVerticle> of(Feature<?> feature) {
         return home(feature).partitions();

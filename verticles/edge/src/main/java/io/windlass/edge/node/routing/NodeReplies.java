@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.partition.Position;
 import io.windlass.kernel.partition.Replies;
 import io.windlass.kernel.partition.Reply;
 import java.util.Collections;
@@ -22,6 +23,14 @@ final class NodeReplies {
             new Unavailable(
                     Reason.NO_LEADER,
                     "another node leads the partition: send the same request again");
+
+    /**
+     * This node has no replica of the partition. Clients see it only when a replica has just moved.
+     */
+    static final Unavailable ELSEWHERE =
+            new Unavailable(
+                    Reason.REPLICA_BEHIND,
+                    "the partition has moved to another node: send the same request again");
 
     private NodeReplies() {}
 
@@ -64,6 +73,11 @@ final class NodeReplies {
                 Reason.REPLICA_BEHIND,
                 "this node does not have the requested position yet:"
                         + " retry, or ask another node");
+    }
+
+    /** This node has no replica of a partition, whose number the reply has as its position. */
+    static Reply elsewhere(int partition) {
+        return new Reply(ELSEWHERE, List.of(new Position(partition, 0)), false);
     }
 
     /** The ids of one request live in several partitions. */

@@ -31,13 +31,16 @@ public final class NodeService implements Service, RunService {
     private final Questions questions;
     private final Messengers messengers;
     private final Desks desks;
+    private final Relays relays;
+
     private volatile boolean open;
 
     /** Creates the service, which refuses requests until {@link #open}. */
     public NodeService(Vertx vertx) {
         this.vertx = vertx;
         this.groups = new HostedGroups(vertx);
-        this.questions = new Questions(groups, callers);
+        this.relays = new Relays(groups);
+        this.questions = new Questions(vertx, groups, callers, relays::relay);
         this.messengers = new Messengers(groups, () -> forwarding);
         this.desks = new Desks(groups, callers, this);
     }
@@ -50,11 +53,11 @@ public final class NodeService implements Service, RunService {
     }
 
     /**
-     * Registers a group's partitions, ordered by number, and starts routing to them. Any thread.
+     * Registers a group's partitions, ordered by number. Routing to them starts when this node has
+     * the shared tables of the lowest one. Any thread.
      */
     public void host(String group, List<PartitionVerticle> partitions) {
-        groups.host(group, partitions);
-        partitions.forEach(messengers::serve);
+        relays.host(group, partitions, messengers::serve);
     }
 
     /**
@@ -69,14 +72,17 @@ public final class NodeService implements Service, RunService {
      * Enables forwarding to and from other nodes; call before {@link #open}.
      *
      * @param features all features of the node
-     * @param partitions finds the replica of a partition on this node
+     * @param partitions finds a partition by its number
+     * @param budget counts the tasks that are relayed, and their results
      */
     public void join(
             PeerCalls peers,
             List<Feature<?>> features,
-            IntFunction<Optional<PartitionVerticle>> partitions) {
+            IntFunction<Optional<PartitionVerticle>> partitions,
+            Relays.Budget budget) {
         forwarding = Forwarding.between(peers, features, callers);
-        peers.serve(new ForwardDesk(forwarding, groups, partitions));
+        relays.join(new Relay(vertx, this, forwarding, budget.memory(), partitions));
+        peers.serve(new ForwardDesk(forwarding, groups, partitions, relays.relay()));
     }
 
     @Override
@@ -87,6 +93,24 @@ public final class NodeService implements Service, RunService {
     @Override
     public boolean isOpen() {
         return open;
+    }
+
+    /** Whether this node has the shared tables of a feature's group. */
+    public boolean knows(Feature<?> feature) {
+        return open && groups.home(feature).isThere();
+    }
+
+    /** Whether this node takes requests to a partition. */
+    boolean serves(PartitionVerticle partition) {
+        return groups.hosting(partition).isThere();
+    }
+
+    Questions questions() {
+        return questions;
+    }
+
+    SharedTables tables() {
+        return sharedTables;
     }
 
     /** Records a shared table that a partition has committed. */
@@ -100,7 +124,11 @@ public final class NodeService implements Service, RunService {
      * @param done receives false if a partition could not apply a change now
      */
     public void align(Feature<?> feature, Consumer<Boolean> done) {
-        SharedChanges.align(feature, groups.of(feature), forwarding, done);
+        relays.whenHosted(
+                feature.group(),
+                () ->
+                        SharedChanges.align(
+                                feature, groups.of(feature), forwarding, questions, done));
     }
 
     /** The format that the cluster writes; the newest on a standalone node. */
@@ -152,40 +180,7 @@ public final class NodeService implements Service, RunService {
         if (isFounding(feature, () -> call(feature, verb, request, onReply), onReply)) {
             return;
         }
-        ReplyWay<Reply> way =
-                callers.home(
-                        reply -> {
-                            if (SharedTable.STALE.equals(reply.answer())) {
-                                serveAligned(feature, verb, request, callers.home(onReply));
-                            } else {
-                                onReply.accept(reply);
-                            }
-                        });
-        way.attempt(() -> serve(feature, verb, request, way));
-    }
-
-    /** Serves a request once more when this node has the newest shared tables. */
-    private <S> void serveAligned(
-            Feature<S> feature, Verb<S> verb, Request request, ReplyWay<Reply> way) {
-        Runnable again = () -> way.attempt(() -> serve(feature, verb, request, way));
-        way.attempt(() -> align(feature, callers.home(areAlike -> again.run(), false)));
-    }
-
-    private <S> void serve(
-            Feature<S> feature, Verb<S> verb, Request request, ReplyWay<Reply> onReply) {
-        if (verb instanceof Verb.Submit<S> submit) {
-            submissions().submit(feature, submit.reader().read(request), onReply);
-        } else if (verb instanceof Verb.Ask<S> ask) {
-            questions.ask(feature, ask.reader().read(request), Freshness.of(request), onReply);
-        } else if (verb instanceof Verb.Prepare<S> prepare) {
-            run(feature, PlanRun.orRefusal(prepare.reader().read(request)), onReply);
-        } else if (verb instanceof Verb.Run<S> run) {
-            run(feature, PlanRun.orRefusal(run.reader().read(request)), onReply);
-        } else if (verb instanceof Verb.AtDesk<S> atDesk) {
-            desks.ask(feature, atDesk, request, onReply);
-        } else {
-            questions.scan(vertx, feature, (Verb.Scan<S>) verb, request, onReply);
-        }
+        new CallRun<>(this, submissions(), feature, verb, request, onReply).start();
     }
 
     @Override
@@ -262,10 +257,7 @@ public final class NodeService implements Service, RunService {
         Runnable again = () -> askAll(feature, inquiries, freshness, onReplies);
         if (!isEarly(feature, again, inquiries.size(), onReplies)) {
             ReplyWay<List<Reply>> way = way(inquiries.size(), onReplies);
-            way.attempt(
-                    () ->
-                            new AskRun<>(feature, groups.of(feature), callers)
-                                    .start(inquiries, freshness, way));
+            way.attempt(() -> questions.askAll(feature, inquiries, freshness, way));
         }
     }
 
@@ -343,8 +335,16 @@ public final class NodeService implements Service, RunService {
 
     @Override
     public <S> Watch watch(
-            Feature<S> feature, Verb.Watching<S> watching, Consumer<List<Document>> onNews) {
-        return questions.watch(vertx, this, feature, watching, onNews);
+            Feature<S> feature,
+            Verb.Watching<S> watching,
+            Request request,
+            Consumer<List<Document>> onNews) {
+        return WatchRun.start(this, feature, watching, request, onNews);
+    }
+
+    @Override
+    public Relays uploads() {
+        return relays;
     }
 
     private boolean isFounding(Feature<?> feature, Runnable again, Consumer<Reply> refusal) {

@@ -3,13 +3,14 @@ package io.windlass.edge.node.routing;
 import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Position;
 import io.windlass.kernel.partition.Reply;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ final class PlanRun<S> {
     private final Map<Integer, Position> positions = new TreeMap<>();
     private final long startNanos = System.nanoTime();
     private long pauseNanos = PAUSE_NANOS;
+    private boolean hasSubmitted;
 
     /**
      * The reply to the newest routed step, which the client gets if the plan ends with its answer.
@@ -74,7 +76,10 @@ final class PlanRun<S> {
                             feature,
                             partitions.get(submit.partition()),
                             submit.command(),
-                            reply -> answered(List.of(reply), submit.then()));
+                            reply -> {
+                                hasSubmitted = true;
+                                answered(List.of(reply), submit.then());
+                            });
         } else if (step instanceof Plan.Query<S> query) {
             submissions
                     .questions()
@@ -85,7 +90,12 @@ final class PlanRun<S> {
                             reply -> routed(reply, query.then()));
         } else if (step instanceof Plan.Execute<S> execute) {
             submissions.submit(
-                    feature, Read.good(execute.intent()), reply -> routed(reply, execute.then()));
+                    feature,
+                    Read.good(execute.intent()),
+                    reply -> {
+                        hasSubmitted = true;
+                        routed(reply, execute.then());
+                    });
         } else if (step instanceof Plan.Retry<S> retry) {
             pause(retry);
         } else if (step instanceof Plan.Call<S> call) {
@@ -104,6 +114,11 @@ final class PlanRun<S> {
     }
 
     private void routed(Reply reply, Function<Answer, Plan.Step<S>> then) {
+        if (NodeReplies.ELSEWHERE.equals(reply.answer())) {
+            // The request starts again on another node, unless it has changed something.
+            onReply.accept(hasSubmitted ? Reply.of(Unavailable.UNDER_WAY) : reply);
+            return;
+        }
         routed = Optional.of(reply);
         answered(List.of(reply), then);
     }
@@ -132,11 +147,17 @@ final class PlanRun<S> {
                         answered(replies, step.then());
                     }
                 };
-        for (Map.Entry<Integer, Question<S>> one : step.questions().entrySet()) {
+        for (Map.Entry<Integer, BoundLookup<S>> one : step.questions().entrySet()) {
             PartitionVerticle partition = partitions.get(one.getKey());
             submissions
                     .questions()
-                    .ask(feature, partition, wait.join(one.getValue()), Freshness.NEWEST, onPart);
+                    .ask(
+                            feature,
+                            partition,
+                            one.getValue(),
+                            Freshness.NEWEST,
+                            Optional.of(wait),
+                            onPart);
         }
     }
 

@@ -1,32 +1,31 @@
 package io.windlass.edge.node.routing;
 
 import io.vertx.core.Vertx;
-import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.edge.node.hosting.PartitionVerticle;
-import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Freshness;
-import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Reply;
-import io.windlass.kernel.partition.Service;
-import io.windlass.kernel.partition.Watch;
-import io.windlass.kernel.query.Follower;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Question;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * Routes queries to the partitions that answer them. Used on event loops.
+ * Routes queries to the partitions that answer them: to this node's replica, or else as lookups to
+ * a node that has one. A question that is no lookup gets {@link NodeReplies#elsewhere} then, so a
+ * missing replica never looks like an empty one. Used on event loops.
  *
  * @param groups finds the partitions
  * @param callers returns replies to the calling loop
+ * @param relay present once the node has joined a cluster, as it has if it lacks any replica
  */
-record Questions(HostedGroups groups, ReplyMailboxes callers) {
+record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Supplier<Relay> relay) {
     /** Queries one partition or all of them, or replies with the parse error in {@code read}. */
     <S> void ask(
             Feature<S> feature,
@@ -42,57 +41,35 @@ record Questions(HostedGroups groups, ReplyMailboxes callers) {
             ask(feature, inquiry, freshness, onReply);
             return;
         }
-        Verb.Gathering<S> gathering = (Verb.Gathering<S>) asking;
         List<PartitionVerticle> all = groups.of(feature);
-        ReplyWay<Reply> home = callers.home(onReply);
-        if (gathering.isJoined()) {
-            new JoinedRun<>(
-                            all.size(),
-                            gathering,
-                            (partition, question, onPart) ->
-                                    ask(feature, all.get(partition), question, freshness, onPart),
-                            home)
-                    .start();
-        } else {
-            new GatherRun<>(feature, all, gathering, freshness, home).start();
-        }
+        new GatherRun<>(
+                        all.size(),
+                        (Verb.Gathering<S>) asking,
+                        (index, question, seen, onPart) ->
+                                ask(
+                                        feature,
+                                        all.get(index),
+                                        question,
+                                        freshness.after(seen),
+                                        Optional.empty(),
+                                        onPart),
+                        callers.home(onReply))
+                .start();
     }
 
     /** Reads all rows of all partitions, as they are or as they were. */
-    <S> void scan(
-            Vertx vertx,
-            Feature<S> feature,
-            Verb.Scan<S> scan,
-            Request request,
-            ReplyWay<Reply> onReply) {
+    <S> void scan(Feature<S> feature, Verb.Scan<S> scan, Request request, ReplyWay<Reply> onReply) {
         Optional<Verb.Gathering<S>> past = scan.past().apply(request);
         if (past.isPresent()) {
             ask(feature, Read.good(past.get()), Freshness.of(request), onReply);
         } else {
-            ScanRun.of(vertx, scan, request, groups.of(feature)).start(onReply);
+            ScanRun.start(
+                    this,
+                    scan.survey().apply(request),
+                    groups.of(feature),
+                    Freshness.of(request),
+                    onReply);
         }
-    }
-
-    /** Starts a watch on rows or on the log; {@code service} runs the queries of a log watch. */
-    <S> Watch watch(
-            Vertx vertx,
-            Service service,
-            Feature<S> feature,
-            Verb.Watching<S> watching,
-            Consumer<List<Document>> onNews) {
-        if (watching.watcher() instanceof Follower<S> follower) {
-            Route route = watching.first().route();
-            return new FollowRun<>(vertx, service, feature, route, follower, onNews).begin();
-        }
-        Mailbox<Runnable> home = callers.home();
-        PartitionVerticle partition = groups.find(feature, watching.first().route()).orElseThrow();
-        return partition
-                .watches()
-                .add(
-                        partition,
-                        feature,
-                        watching.watcher(),
-                        news -> home.put(() -> onNews.accept(news)));
     }
 
     /** Asks one partition. */
@@ -106,7 +83,7 @@ record Questions(HostedGroups groups, ReplyMailboxes callers) {
             onReply.accept(NodeReplies.across());
             return;
         }
-        ask(feature, partition.get(), inquiry.question(), freshness, onReply);
+        ask(feature, partition.get(), inquiry.question(), freshness, Optional.empty(), onReply);
     }
 
     <S> void ask(
@@ -114,23 +91,119 @@ record Questions(HostedGroups groups, ReplyMailboxes callers) {
             PartitionVerticle partition,
             Question<S> question,
             Freshness freshness,
+            Optional<SharedWait> wait,
             Consumer<Reply> onReply) {
-        ReplyWay<Reply> home = callers.home(onReply);
-        boolean isSent =
-                partition.read(
-                        freshness, here -> home.attempt(() -> ask(feature, question, here, home)));
-        if (!isSent) {
-            home.accept(NodeReplies.full());
-        }
+        askAll(
+                feature,
+                partition,
+                List.of(question),
+                freshness,
+                wait,
+                replies -> onReply.accept(replies.get(0)));
     }
 
-    private static <S> void ask(
+    /**
+     * Asks one partition several questions, see {@link RunService#askAll}; {@code wait} may end
+     * their waits.
+     */
+    <S> void askAll(
             Feature<S> feature,
-            Question<S> question,
-            Optional<Partition> here,
-            Consumer<Reply> onReply) {
-        here.ifPresentOrElse(
-                rows -> rows.ask(feature, question, onReply),
-                () -> onReply.accept(NodeReplies.behind()));
+            PartitionVerticle partition,
+            List<Question<S>> questions,
+            Freshness freshness,
+            Optional<SharedWait> wait,
+            Consumer<List<Reply>> onReplies) {
+        ReplyWay<List<Reply>> home = callers.home(onReplies, NodeReplies.failed(questions.size()));
+        Runnable elsewhere =
+                () ->
+                        home.attempt(
+                                () -> relay(feature, partition, questions, freshness, wait, home));
+        if (!partition.isLocal()) {
+            elsewhere.run();
+            return;
+        }
+        ReplyWay<List<Reply>> way =
+                callers.home(
+                        replies -> {
+                            // The replica has left while the questions were on their way, or
+                            // waiting.
+                            if (!partition.isLocal()
+                                    && replies.stream()
+                                            .anyMatch(
+                                                    reply ->
+                                                            reply.answer()
+                                                                    instanceof Unavailable)) {
+                                elsewhere.run();
+                            } else {
+                                home.accept(replies);
+                            }
+                        },
+                        NodeReplies.failed(questions.size()));
+        new AskRun<>(feature, partition, questions, wait, way).start(freshness);
+    }
+
+    private <S> void relay(
+            Feature<S> feature,
+            PartitionVerticle partition,
+            List<Question<S>> questions,
+            Freshness freshness,
+            Optional<SharedWait> wait,
+            ReplyWay<List<Reply>> home) {
+        List<BoundLookup<S>> bound =
+                questions.stream().flatMap(one -> one.asLookup().stream()).toList();
+        if (bound.size() < questions.size()) {
+            home.accept(
+                    NodeReplies.repeated(
+                            questions.size(),
+                            NodeReplies.elsewhere(partition.settings().number())));
+            return;
+        }
+        var task =
+                new RelayTasks.Ask<>(
+                        feature, bound.stream().map(BoundLookup::lookup).toList(), freshness);
+        RelayRun<?> run =
+                relay.get()
+                        .of(
+                                partition,
+                                task,
+                                found -> {
+                                    for (int i = 0; i < found.size(); i++) {
+                                        found.get(i).result().ifPresent(bound.get(i)::receive);
+                                    }
+                                    home.accept(
+                                            found.stream().map(RelayTasks.Found::reply).toList());
+                                },
+                                why ->
+                                        home.accept(
+                                                NodeReplies.repeated(
+                                                        questions.size(), Reply.of(why))))
+                        .start();
+        wait.ifPresent(shared -> shared.await(run::hurry));
+    }
+
+    /**
+     * Asks each question of the partition of its route; {@code onReplies} runs on the caller's
+     * loop.
+     */
+    <S> void askAll(
+            Feature<S> feature,
+            List<Read<Verb.Inquiry<S>>> inquiries,
+            Freshness freshness,
+            Consumer<List<Reply>> onReplies) {
+        List<PartitionVerticle> all = groups.of(feature);
+        SplitByPartition<Verb.Inquiry<S>> shares =
+                new SplitByPartition<>(all.size(), inquiries.size());
+        inquiries.forEach(shares::add);
+        shares.send(
+                callers.home(),
+                share ->
+                        askAll(
+                                feature,
+                                all.get(share.partition()),
+                                share.items().stream().map(Verb.Inquiry::question).toList(),
+                                freshness,
+                                Optional.empty(),
+                                share.onReplies()),
+                onReplies);
     }
 }

@@ -1,9 +1,11 @@
 package io.windlass.edge.node.routing;
 
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.edge.node.hosting.PartitionVerticle;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Position;
@@ -13,74 +15,117 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
-/** One scan: freezes every partition in turn, then reads the cuts on a worker. */
-final class ScanRun<P> {
-    private final Vertx vertx;
-    private final Survey<P> survey;
-    private final List<PartitionVerticle> partitions;
-    private final Freshness freshness;
-    private final List<Frozen> frozen = new ArrayList<>();
+/**
+ * One scan: freezes all partitions at once, and reads their cuts on workers of the nodes that have
+ * them. Used on the caller's loop.
+ */
+final class ScanRun {
 
-    private record Frozen(Cut cut, Moment moment) {}
+    private ScanRun() {}
 
-    /** The scan that a request to an endpoint asks for. */
-    static ScanRun<?> of(
-            Vertx vertx, Verb.Scan<?> scan, Request request, List<PartitionVerticle> partitions) {
-        Survey<?> survey = scan.survey().apply(request);
-        return new ScanRun<>(vertx, survey, partitions, Freshness.of(request));
-    }
-
-    private ScanRun(
-            Vertx vertx,
+    @SuppressWarnings("unchecked") // The parts are those of this survey.
+    static <P> void start(
+            Questions questions,
             Survey<P> survey,
             List<PartitionVerticle> partitions,
-            Freshness freshness) {
-        this.vertx = vertx;
-        this.survey = survey;
-        this.partitions = partitions;
-        this.freshness = freshness;
+            Freshness freshness,
+            ReplyWay<Reply> onReply) {
+        List<Future<RelayTasks.Found>> all = new ArrayList<>();
+        for (PartitionVerticle partition : partitions) {
+            Promise<RelayTasks.Found> found = Promise.promise();
+            all.add(found.future());
+            part(
+                    questions,
+                    survey,
+                    partition,
+                    freshness,
+                    questions.callers().home(found::complete, failed(NodeReplies.failed())));
+        }
+        Future.all(all)
+                .onSuccess(
+                        done -> {
+                            List<RelayTasks.Found> found =
+                                    all.stream().map(Future::result).toList();
+                            Optional<Reply> refusal =
+                                    found.stream()
+                                            .map(RelayTasks.Found::reply)
+                                            .filter(one -> !one.isAccepted())
+                                            .findFirst();
+                            if (refusal.isPresent()) {
+                                onReply.accept(refusal.get());
+                                return;
+                            }
+                            List<Position> positions =
+                                    found.stream()
+                                            .flatMap(one -> one.reply().positions().stream())
+                                            .toList();
+                            List<P> parts =
+                                    found.stream()
+                                            .map(one -> (P) one.result().orElseThrow())
+                                            .toList();
+                            questions
+                                    .vertx()
+                                    .executeBlocking(() -> survey.join(parts), false)
+                                    .onSuccess(
+                                            answer ->
+                                                    onReply.accept(
+                                                            new Reply(answer, positions, false)))
+                                    .onFailure(onReply::fail);
+                        });
     }
 
-    void start(ReplyWay<Reply> onReply) {
-        freezeNext(onReply);
-    }
-
-    private void freezeNext(ReplyWay<Reply> onReply) {
-        if (frozen.size() == partitions.size()) {
-            vertx.executeBlocking(this::read, false)
-                    .onSuccess(onReply::accept)
-                    .onFailure(exception -> onReply.fail(exception));
+    /** Reads the part of one partition; {@code onPart} is called on any thread. */
+    static void part(
+            Questions questions,
+            Survey<?> survey,
+            PartitionVerticle partition,
+            Freshness freshness,
+            Consumer<RelayTasks.Found> onPart) {
+        if (!partition.isLocal()) {
+            questions
+                    .relay()
+                    .get()
+                    .of(
+                            partition,
+                            new RelayTasks.Scan(survey, freshness),
+                            onPart,
+                            why -> onPart.accept(failed(Reply.of(why))))
+                    .start();
             return;
         }
-        boolean isSent =
-                partitions
-                        .get(frozen.size())
-                        .read(
-                                freshness,
-                                here ->
-                                        here.ifPresentOrElse(
-                                                rows ->
-                                                        onReply.attempt(
-                                                                () -> freeze(rows, onReply)),
-                                                () -> onReply.accept(NodeReplies.behind())));
-        if (!isSent) {
-            onReply.accept(NodeReplies.full());
+        ReplyWay<RelayTasks.Found> way =
+                questions.callers().home(onPart, failed(NodeReplies.failed()));
+        Mailbox<Runnable> home = questions.callers().home();
+        BiConsumer<Cut, Moment> onCut =
+                (cut, moment) -> home.put(() -> read(questions.vertx(), survey, cut, moment, way));
+        Consumer<Partition> freeze = rows -> way.attempt(() -> rows.cut(onCut));
+        if (!partition.read(
+                freshness,
+                here ->
+                        here.ifPresentOrElse(
+                                freeze, () -> way.accept(failed(NodeReplies.behind()))))) {
+            way.accept(failed(NodeReplies.full()));
         }
     }
 
-    private void freeze(Partition partition, ReplyWay<Reply> onReply) {
-        partition.cut(
-                (cut, moment) -> {
-                    frozen.add(new Frozen(cut, moment));
-                    freezeNext(onReply);
-                });
+    private static void read(
+            Vertx vertx, Survey<?> survey, Cut cut, Moment moment, ReplyWay<RelayTasks.Found> way) {
+        // In order, so that a scan of many partitions takes one worker and not all of them.
+        vertx.executeBlocking(() -> survey.part(cut, moment), true)
+                .onSuccess(
+                        part ->
+                                way.accept(
+                                        new RelayTasks.Found(
+                                                Reply.at(Answer.done(out -> {}), moment),
+                                                Optional.of(part))))
+                .onFailure(way::fail);
     }
 
-    private Reply read() {
-        List<P> parts =
-                frozen.stream().map(part -> survey.part(part.cut(), part.moment())).toList();
-        List<Position> positions = frozen.stream().map(part -> Position.of(part.moment())).toList();
-        return new Reply(survey.join(parts), positions, false);
+    private static RelayTasks.Found failed(Reply reply) {
+        return new RelayTasks.Found(reply, Optional.empty());
     }
 }

@@ -8,9 +8,14 @@ import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Command;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Propagates changes of shared tables to the leaders of all partitions in a group. */
@@ -18,8 +23,8 @@ final class SharedChanges {
     private SharedChanges() {}
 
     /**
-     * Synchronizes a feature's shared tables and waits until this node's replicas have them. Call
-     * on any event loop.
+     * Synchronizes a feature's shared tables and waits until this node has them. Call on any event
+     * loop.
      *
      * @param done called once, on any thread, with whether it succeeded
      */
@@ -27,6 +32,7 @@ final class SharedChanges {
             Feature<?> feature,
             List<PartitionVerticle> partitions,
             Forwarding forwarding,
+            Questions questions,
             Consumer<Boolean> done) {
         AtomicBoolean isDone = new AtomicBoolean();
         Consumer<Boolean> once =
@@ -37,27 +43,32 @@ final class SharedChanges {
                 };
         List<Replica> replicas =
                 partitions.stream()
-                        .map(partition -> new Replica(partition, forwarding, once))
+                        .map(partition -> new Replica(partition, forwarding, questions, once))
                         .toList();
         Alignment.start(
                 feature,
                 replicas,
                 areAlike -> {
                     if (areAlike) {
-                        catchUp(replicas, 0, once);
+                        catchUp(feature, replicas, 0, once);
                     } else {
                         once.accept(false);
                     }
                 });
     }
 
-    private static void catchUp(List<Replica> replicas, int from, Consumer<Boolean> done) {
+    private static <S> void catchUp(
+            Feature<S> feature, List<Replica> replicas, int from, Consumer<Boolean> done) {
         if (from == replicas.size()) {
             done.accept(true);
             return;
         }
         replicas.get(from)
-                .read(here -> catchUp(replicas, from + 1, done), () -> done.accept(false));
+                .ask(
+                        feature,
+                        new Lookup.NoRows<S>().asQuestion(),
+                        () -> catchUp(feature, replicas, from + 1, done),
+                        () -> done.accept(false));
     }
 
     /**
@@ -66,7 +77,10 @@ final class SharedChanges {
      * @param done receives false if a task throws
      */
     private record Replica(
-            PartitionVerticle partition, Forwarding forwarding, Consumer<Boolean> done)
+            PartitionVerticle partition,
+            Forwarding forwarding,
+            Questions questions,
+            Consumer<Boolean> done)
             implements Alignment.Post {
         private void attempt(Runnable task) {
             try {
@@ -83,14 +97,20 @@ final class SharedChanges {
         }
 
         @Override
-        public void read(Consumer<Partition> task, Runnable otherwise) {
-            boolean isSent =
-                    partition.read(
-                            Freshness.NEWEST,
-                            here -> attempt(() -> here.ifPresentOrElse(task, otherwise)));
-            if (!isSent) {
-                otherwise.run();
-            }
+        public <S, R> void look(
+                Feature<S> feature, RowLookup<S, R> lookup, Consumer<R> then, Runnable otherwise) {
+            AtomicReference<R> found = new AtomicReference<>();
+            ask(feature, lookup.into(found::set), () -> then.accept(found.get()), otherwise);
+        }
+
+        <S> void ask(Feature<S> feature, Question<S> question, Runnable then, Runnable otherwise) {
+            questions.ask(
+                    feature,
+                    partition,
+                    question,
+                    Freshness.NEWEST,
+                    Optional.empty(),
+                    reply -> attempt(reply.isAccepted() ? then : otherwise));
         }
 
         @Override

@@ -66,6 +66,7 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
                     feature,
                     groups.of(feature),
                     forwarding,
+                    questions,
                     isDone -> home.accept(isDone ? reply : Reply.of(Unavailable.UNDER_WAY)));
         } else {
             home.accept(reply);

@@ -149,7 +149,7 @@ public final class SignalRoutes {
 
     private void arrived(Feature<?> feature, int partition, DeskAddress desk, SignalBatch batch) {
         List<PartitionVerticle> here = partitions.apply(feature);
-        if (partition < here.size()) {
+        if (partition < here.size() && here.get(partition).isLocal()) {
             view(feature, partition, here.get(partition)).take(desk, batch);
         }
     }

@@ -12,7 +12,9 @@ import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.protocol.RespCommand;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.rule.Command;
@@ -27,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Throws where a request says, in the code that a feature has on the way of a request. */
 final class FaultyFeature implements Feature<FaultyFeature.Nothing> {
@@ -126,14 +129,26 @@ final class FaultyFeature implements Feature<FaultyFeature.Nothing> {
 
     private record Gather(Stage fault, boolean isJoined) implements Verb.Gathering<Nothing> {
         @Override
-        public Question<Nothing> question(int index) {
-            return FaultyFeature.question(fault);
+        public BoundLookup<Nothing> question(int index) {
+            return new Part(fault).asQuestion();
         }
 
         @Override
         public Optional<Answer> answer() {
             fault.reach(Stage.GATHER);
             return Optional.of(FaultyFeature.answer(fault));
+        }
+    }
+
+    private record Part(Stage fault) implements Lookup<Nothing, Void> {
+        @Override
+        public void need(Nothing committed) {
+            question(fault).need(committed);
+        }
+
+        @Override
+        public Finding<Nothing> ask(Nothing committed, Moment now, Consumer<Void> found) {
+            return question(fault).ask(committed, now);
         }
     }
 

@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 
 /** A node with one partition for {@link FaultyFeature}, and with room for few commands. */
 final class FaultyNode implements AutoCloseable {
@@ -80,7 +81,13 @@ final class FaultyNode implements AutoCloseable {
         forwarding = Forwarding.between(PeerCalls.NONE, FEATURES, new ReplyMailboxes());
         HostedGroups groups = new HostedGroups(vertx);
         groups.host("money", List.of(partition));
-        desk = new ForwardDesk(forwarding, groups, any -> Optional.of(partition));
+        IntFunction<Optional<PartitionVerticle>> find = any -> Optional.of(partition);
+        desk =
+                new ForwardDesk(
+                        forwarding,
+                        groups,
+                        find,
+                        new Relay(vertx, service, forwarding, new MemoryPool("replies", 0), find));
         ready.leads.await();
         service.open();
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);

@@ -15,11 +15,14 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The packed leaderboard messages of the binary protocol. */
 public final class LeaderboardPacked {
@@ -81,16 +84,17 @@ public final class LeaderboardPacked {
 
     /** Resolves an id to its handle. The {@code detail} of the reply is always 0. */
     private static Verb.Inquiry<Leaderboards> handleOf(int tenant, String id) {
-        return new Verb.Inquiry<>(
-                Route.of(tenant, id),
-                (state, now) ->
-                        new Finding.Found<>(
-                                state.find(Leaderboards.name(tenant, id))
-                                        .map(row -> handle(tenant, id, row))
-                                        .orElse(
-                                                Answer.rejected(
-                                                        LeaderboardRejection
-                                                                .LEADERBOARD_NOT_FOUND))));
+        return new Verb.Inquiry<>(Route.of(tenant, id), new FindHandle(tenant, id).asQuestion());
+    }
+
+    private record FindHandle(int tenant, String id) implements Lookup<Leaderboards, Void> {
+        @Override
+        public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<Void> found) {
+            return new Finding.Found<>(
+                    state.find(Leaderboards.name(tenant, id))
+                            .map(row -> handle(tenant, id, row))
+                            .orElse(Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
+        }
     }
 
     /** Spread leaderboards have no handle: their scores are routed by user, not by leaderboard. */

@@ -135,7 +135,7 @@ public final class RankEndpoints {
             Result result,
             Reader reader,
             Outside outside,
-            Function<Request, SpreadQuery.Round> spread) {
+            Function<Request, SpreadQuery.Round<?>> spread) {
         return ask(
                 number, Endpoint.Method.GET, path, summary, own, result, reader, outside, spread);
     }
@@ -149,7 +149,7 @@ public final class RankEndpoints {
             Result result,
             Reader reader,
             Outside outside,
-            Function<Request, SpreadQuery.Round> spread) {
+            Function<Request, SpreadQuery.Round<?>> spread) {
         List<Field<?>> fields =
                 Stream.of(
                                 Stream.of(LeaderboardFields.ID),

@@ -65,11 +65,6 @@ public final class RevocationEndpoints {
     }
 
     private static Read<? extends Verb.Asking<Leaderboards>> list(Request request) {
-        RevocationTrail trail = new RevocationTrail(request);
-        return Read.good(
-                SpreadNames.has(request)
-                        ? trail
-                        : new Verb.Inquiry<>(
-                                SpreadNames.routeOf(request, ""), trail.questionToOne()));
+        return Read.good(new RevocationTrail(request));
     }
 }

@@ -1,19 +1,24 @@
 package io.windlass.features.leaderboard.api;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.ScoresRevoked;
+import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -34,14 +39,16 @@ final class RevocationTrail implements Verb.Gathering<Leaderboards> {
         this.limit = request.number(LeaderboardFields.LIMIT, 100);
     }
 
-    /** The query for a single-partition leaderboard, which returns the finished page. */
-    Question<Leaderboards> questionToOne() {
-        return question(this::page);
+    @Override
+    public boolean asks(int index, int partitions) {
+        return SpreadNames.has(request)
+                || SpreadNames.routeOf(request, "").partition(partitions).orElseThrow() == index;
     }
 
     @Override
-    public Question<Leaderboards> question(int index) {
-        return question(() -> Answer.done(out -> {}));
+    public BoundLookup<Leaderboards> question(int index) {
+        Id128 name = Leaderboards.name(request.tenant(), request.get(LeaderboardFields.ID));
+        return new Follow(name, from + limit + 1).into(all::addAll);
     }
 
     @Override
@@ -50,29 +57,37 @@ final class RevocationTrail implements Verb.Gathering<Leaderboards> {
         return Optional.of(page());
     }
 
-    private Question<Leaderboards> question(Supplier<Answer> end) {
-        String id = request.get(LeaderboardFields.ID);
-        return (state, now) ->
-                state.find(Leaderboards.name(request.tenant(), id))
-                        .map(found -> read(found.revokedAt(), from + limit + 1, end))
-                        .orElse(
-                                new Finding.Found<>(
-                                        Answer.rejected(
-                                                LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
-    }
-
-    private Finding<Leaderboards> read(long sequence, long most, Supplier<Answer> end) {
-        if (sequence == 0 || most == 0) {
-            return new Finding.Found<>(end.get());
+    private record Follow(Id128 leaderboard, long most)
+            implements Lookup<Leaderboards, List<Found>> {
+        @Override
+        public Finding<Leaderboards> ask(
+                Leaderboards state, Moment now, Consumer<List<Found>> found) {
+            return state.find(leaderboard)
+                    .map(row -> read(row.revokedAt(), new ArrayList<>(), found))
+                    .orElse(
+                            new Finding.Found<>(
+                                    Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
         }
-        return new Finding.Logged<>(
-                sequence,
-                (state, event, moment) -> {
-                    ScoresRevoked revoked = (ScoresRevoked) event;
-                    all.add(new Found(moment.timeNanos(), revoked.document(state, moment)));
-                    return read(revoked.cause().revokedAt(), most - 1, end);
-                },
-                Optional.of(end));
+
+        private Finding<Leaderboards> read(
+                long sequence, List<Found> all, Consumer<List<Found>> found) {
+            Supplier<Answer> end =
+                    () -> {
+                        found.accept(all);
+                        return Answer.done(out -> {});
+                    };
+            if (sequence == 0 || all.size() == most) {
+                return new Finding.Found<>(end.get());
+            }
+            return new Finding.Logged<>(
+                    sequence,
+                    (state, event, moment) -> {
+                        ScoresRevoked revoked = (ScoresRevoked) event;
+                        all.add(new Found(moment.timeNanos(), revoked.document(state, moment)));
+                        return read(revoked.cause().revokedAt(), all, found);
+                    },
+                    Optional.of(end));
+        }
     }
 
     private Answer page() {

@@ -7,8 +7,9 @@ import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespCommand;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,6 +68,13 @@ final class KeyQuestions {
         return new RedisArguments(arguments).end(() -> new KeyCount(tenant));
     }
 
+    private record CountKeys(int tenant) implements RowLookup<Leaderboards, Long> {
+        @Override
+        public Long read(Leaderboards state, Moment now) {
+            return state.countWithMembers(tenant);
+        }
+    }
+
     /** The number of keys in all partitions. */
     private static final class KeyCount implements Verb.Gathering<Leaderboards> {
         private final int tenant;
@@ -77,11 +85,8 @@ final class KeyQuestions {
         }
 
         @Override
-        public Question<Leaderboards> question(int index) {
-            return (state, now) -> {
-                count += state.countWithMembers(tenant);
-                return new Finding.Found<>(Answer.done(out -> {}));
-            };
+        public BoundLookup<Leaderboards> question(int index) {
+            return new CountKeys(tenant).into(found -> count += found);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.resp;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.core.GuardedChange;
 import io.windlass.features.leaderboard.core.GuardedChange.Expected;
 import io.windlass.features.leaderboard.core.Leaderboard;
@@ -16,13 +17,14 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -31,7 +33,7 @@ import java.util.function.Supplier;
  * at most {@link #STEP} members in the committed ranking and removes them if their scores are
  * unchanged. Used by one request, on one thread at a time.
  */
-final class RangeRemoval implements Plan<Leaderboards>, Question<Leaderboards> {
+final class RangeRemoval implements Plan<Leaderboards> {
     private static final int STEP = 1_000;
 
     /** The retry limit of a step whose members other clients have changed. */
@@ -47,11 +49,22 @@ final class RangeRemoval implements Plan<Leaderboards>, Question<Leaderboards> {
     private final Order order;
     private final Function<List<Entry>, Answer> answer;
     private final List<Entry> removed = new ArrayList<>();
-    private Function<Members, Places> range;
-    private boolean hasBegun;
-    private int left;
+    private Range range;
+    private int left = Integer.MAX_VALUE;
     private List<Entry> found = List.of();
-    private Optional<Command<Leaderboards>> next = Optional.empty();
+
+    /** Computes the index range to remove, with the highest score at 0; a record of plain data. */
+    interface Range {
+        Places in(Members members);
+    }
+
+    /** The places from {@code from} to {@code end}, as far as there are members. */
+    record Between(int from, int end) implements Range {
+        @Override
+        public Places in(Members members) {
+            return new Places(from, Math.min(end, members.size()));
+        }
+    }
 
     /** The order of removal, which also determines how the range is recomputed after a step. */
     enum Order {
@@ -66,14 +79,13 @@ final class RangeRemoval implements Plan<Leaderboards>, Question<Leaderboards> {
     /**
      * Creates a removal.
      *
-     * @param range computes the index range to remove, with the highest score at 0
      * @param answer builds the reply from the removed members, in order of removal
      */
     RangeRemoval(
             int tenant,
             String leaderboard,
             Order order,
-            Function<Members, Places> range,
+            Range range,
             Function<List<Entry>, Answer> answer) {
         this.tenant = tenant;
         this.leaderboard = leaderboard;
@@ -94,9 +106,11 @@ final class RangeRemoval implements Plan<Leaderboards>, Question<Leaderboards> {
                         found.isEmpty()
                                 ? done()
                                 : new Execute<>(
-                                        new Verb.Intent<>(route, next.orElseThrow()),
+                                        new Verb.Intent<>(route, removal()),
                                         outcome -> decided(outcome, retries));
-        return new Query<>(new Verb.Inquiry<>(route, this), Plan.ifAccepted(remove));
+        Find find = new Find(Leaderboards.name(tenant, leaderboard), range, order, left);
+        return new Query<>(
+                new Verb.Inquiry<>(route, find.into(this::keep)), Plan.ifAccepted(remove));
     }
 
     private Step<Leaderboards> decided(Answer outcome, int retries) {
@@ -115,38 +129,15 @@ final class RangeRemoval implements Plan<Leaderboards>, Question<Leaderboards> {
         return new Done<>(answer.apply(removed));
     }
 
-    @Override
-    public Finding<Leaderboards> ask(Leaderboards committed, Moment now) {
-        Optional<Leaderboard> row = committed.find(Leaderboards.name(tenant, leaderboard));
-        if (row.isPresent() && !row.get().rules().isRankedHere()) {
-            return new Finding.Found<>(Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD));
+    private void keep(Part part) {
+        found = part.entries;
+        left = Math.min(left, part.places.length());
+        if (order == Order.BY_PLACE) {
+            range = new Between(part.places.from(), part.places.from() + left);
         }
-        Members members = new Members(committed, row);
-        Places places = range.apply(members);
-        left = hasBegun ? Math.min(left, places.length()) : places.length();
-        if (!hasBegun && order == Order.BY_PLACE) {
-            range =
-                    later ->
-                            new Places(places.from(), Math.min(places.from() + left, later.size()));
-        }
-        hasBegun = true;
-        find(members, places);
-        return new Finding.Found<>(Answer.done(out -> {}));
     }
 
-    private void find(Members members, Places places) {
-        int count = Math.min(left, STEP);
-        if (count == 0) {
-            found = List.of();
-            return;
-        }
-        boolean isLowestFirst = order == Order.LOWEST_FIRST;
-        found =
-                new ArrayList<>(
-                        members.read(isLowestFirst ? places.end() - count : places.from(), count));
-        if (isLowestFirst) {
-            Collections.reverse(found);
-        }
+    private Command<Leaderboards> removal() {
         List<Expected> expected =
                 found.stream()
                         .map(
@@ -156,9 +147,34 @@ final class RangeRemoval implements Plan<Leaderboards>, Question<Leaderboards> {
                                                 Optional.of(one.points())))
                         .toList();
         List<Player> players = expected.stream().map(Expected::player).toList();
-        next =
-                Optional.of(
-                        new GuardedChange(
-                                new RemoveMembers(tenant, leaderboard, players), expected));
+        return new GuardedChange(new RemoveMembers(tenant, leaderboard, players), expected);
+    }
+
+    /** The whole range, and the members that one step removes of it. */
+    private record Part(Places places, List<Entry> entries) {}
+
+    private record Find(Id128 leaderboard, Range range, Order order, int left)
+            implements Lookup<Leaderboards, Part> {
+        @Override
+        public Finding<Leaderboards> ask(Leaderboards committed, Moment now, Consumer<Part> found) {
+            Optional<Leaderboard> row = committed.find(leaderboard);
+            if (row.isPresent() && !row.get().rules().isRankedHere()) {
+                return new Finding.Found<>(
+                        Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD));
+            }
+            Members members = new Members(committed, row);
+            Places places = range.in(members);
+            int count = Math.min(Math.min(left, places.length()), STEP);
+            boolean isLowestFirst = order == Order.LOWEST_FIRST;
+            List<Entry> entries = new ArrayList<>();
+            if (count > 0) {
+                entries.addAll(
+                        members.read(isLowestFirst ? places.end() - count : places.from(), count));
+            }
+            if (isLowestFirst) {
+                Collections.reverse(entries);
+            }
+            return Lookup.done(found, new Part(places, entries));
+        }
     }
 }

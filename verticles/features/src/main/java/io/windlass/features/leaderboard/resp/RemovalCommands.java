@@ -6,6 +6,7 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
 import io.windlass.features.leaderboard.core.MembersRemoved;
 import io.windlass.features.leaderboard.resp.RangeRemoval.Order;
+import io.windlass.features.leaderboard.resp.RangeRemoval.Range;
 import io.windlass.features.leaderboard.resp.SortedSetRange.Places;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
@@ -14,7 +15,6 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespCommand;
 import java.util.List;
-import java.util.function.Function;
 
 /** The Redis commands that remove members by rank or score, or empty a leaderboard. */
 final class RemovalCommands {
@@ -44,14 +44,10 @@ final class RemovalCommands {
                     String key = words.sought(LeaderboardFields.KEY);
                     boolean hasCount = words.hasMore();
                     int count = hasCount ? words.count() : 1;
-                    Function<Members, Places> range =
-                            members -> {
-                                int size = members.size();
-                                int taken = Math.min(count, size);
-                                return order == Order.HIGHEST_FIRST
-                                        ? new Places(0, taken)
-                                        : new Places(size - taken, size);
-                            };
+                    Range range =
+                            order == Order.HIGHEST_FIRST
+                                    ? new RangeRemoval.Between(0, count)
+                                    : new Lowest(count);
                     return words.end(
                             () ->
                                     new Verb.Planned<>(
@@ -83,8 +79,10 @@ final class RemovalCommands {
                 (tenant, arguments) -> {
                     RedisArguments words = new RedisArguments(arguments);
                     String key = words.sought(LeaderboardFields.KEY);
-                    Function<Members, Places> range =
-                            order == Order.BY_PLACE ? places(words) : scores(words);
+                    Range range =
+                            order == Order.BY_PLACE
+                                    ? new ByPlace(words.number("start"), words.number("stop"))
+                                    : new ByScore(words.bound("min"), words.bound("max"));
                     return words.end(
                             () ->
                                     new Verb.Planned<>(
@@ -99,21 +97,28 @@ final class RemovalCommands {
                 });
     }
 
+    private record Lowest(int count) implements Range {
+        @Override
+        public Places in(Members members) {
+            return new Places(Math.max(0, members.size() - count), members.size());
+        }
+    }
+
     /** Redis counts these indexes from the lowest score. */
-    private static Function<Members, Places> places(RedisArguments words) {
-        long start = words.number("start");
-        long stop = words.number("stop");
-        return members -> {
+    private record ByPlace(long start, long stop) implements Range {
+        @Override
+        public Places in(Members members) {
             int size = members.size();
             Places lowestFirst = Places.of(start, stop, size);
             return new Places(size - lowestFirst.end(), size - lowestFirst.from());
-        };
+        }
     }
 
-    private static Function<Members, Places> scores(RedisArguments words) {
-        ScoreBound least = words.bound("min");
-        ScoreBound most = words.bound("max");
-        return members -> new Places(most.above(members), least.from(members));
+    private record ByScore(ScoreBound least, ScoreBound most) implements Range {
+        @Override
+        public Places in(Members members) {
+            return new Places(most.above(members), least.from(members));
+        }
     }
 
     private static RespCommand<Leaderboards> delete(String name) {
@@ -136,7 +141,7 @@ final class RemovalCommands {
                                         tenant,
                                         key,
                                         Order.HIGHEST_FIRST,
-                                        members -> new Places(0, members.size()),
+                                        new RangeRemoval.Between(0, Integer.MAX_VALUE),
                                         removed ->
                                                 MembersRemoved.answer(removed.isEmpty() ? 0 : 1))));
     }

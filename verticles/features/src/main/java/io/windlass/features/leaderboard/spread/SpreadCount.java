@@ -1,8 +1,6 @@
 package io.windlass.features.leaderboard.spread;
 
-import io.windlass.features.leaderboard.core.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
-import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.spread.SpreadQuery.Round;
 import io.windlass.features.leaderboard.spread.SpreadQuery.Step;
 import java.util.List;
@@ -11,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Computes the global ranks of members by counting the higher scores in all partitions. */
-final class SpreadCount implements Round {
+final class SpreadCount implements Round<Map<Long, Long>> {
     private final List<Entry> entries;
     private final Function<List<Entry>, Step> end;
     private final Map<Long, Long> above = new TreeMap<>();
@@ -27,8 +25,13 @@ final class SpreadCount implements Round {
     }
 
     @Override
-    public void ask(int partition, Leaderboards state, Leaderboard there) {
-        above.replaceAll((score, count) -> count + state.view().above(there, score));
+    public SpreadQuery.Reader<Map<Long, Long>> reader(int partition) {
+        return new SpreadReaders.CountAbove(List.copyOf(above.keySet()));
+    }
+
+    @Override
+    public void add(Map<Long, Long> part) {
+        part.forEach((score, count) -> above.merge(score, count, Long::sum));
     }
 
     @Override

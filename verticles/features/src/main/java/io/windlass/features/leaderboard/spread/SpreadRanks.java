@@ -1,18 +1,17 @@
 package io.windlass.features.leaderboard.spread;
 
-import io.windlass.features.leaderboard.core.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments.Header;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
-import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.Members;
 import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.Season;
 import io.windlass.features.leaderboard.spread.SpreadQuery.Done;
+import io.windlass.features.leaderboard.spread.SpreadQuery.Reader;
 import io.windlass.features.leaderboard.spread.SpreadQuery.Round;
 import io.windlass.features.leaderboard.spread.SpreadQuery.Step;
+import io.windlass.features.leaderboard.spread.SpreadReaders.Place;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Request;
@@ -31,7 +30,7 @@ public final class SpreadRanks {
 
     private SpreadRanks() {}
 
-    public static Round top(Request request) {
+    public static Round<?> top(Request request) {
         int from = Math.min(request.number(LeaderboardFields.CURSOR, 0), LISTED_MAX);
         int limit = request.number(LeaderboardFields.LIMIT, 100);
         return new Top(
@@ -46,7 +45,7 @@ public final class SpreadRanks {
                 });
     }
 
-    public static Round standing(Request request) {
+    public static Round<?> standing(Request request) {
         String user = request.get(LeaderboardFields.USER_PATH);
         return new Found(
                 player(request, user),
@@ -63,7 +62,7 @@ public final class SpreadRanks {
                 new Done(Answer.rejected(LeaderboardRejection.USER_NOT_RANKED)));
     }
 
-    public static Round around(Request request) {
+    public static Round<?> around(Request request) {
         return around(
                 request,
                 request.get(LeaderboardFields.USER_PATH),
@@ -78,7 +77,7 @@ public final class SpreadRanks {
                                                         LeaderboardDocuments.entries(entries)))));
     }
 
-    public static Round view(Request request) {
+    public static Round<?> view(Request request) {
         int each = request.number(LeaderboardFields.AROUND, 4);
         Optional<String> user = request.find(LeaderboardFields.USER_QUERY);
         return new Top(
@@ -96,16 +95,21 @@ public final class SpreadRanks {
                 });
     }
 
-    public static Round among(Request request) {
+    public static Round<?> among(Request request) {
         List<Player> players =
                 request.get(LeaderboardFields.USERS).stream()
                         .map(user -> player(request, user))
                         .toList();
         List<Entry> all = new ArrayList<>();
-        return new Round() {
+        return new Round<List<Entry>>() {
             @Override
-            public void ask(int partition, Leaderboards state, Leaderboard there) {
-                all.addAll(state.view().among(there, players.stream().map(there::member).toList()));
+            public Reader<List<Entry>> reader(int partition) {
+                return new SpreadReaders.ReadAmong(players);
+            }
+
+            @Override
+            public void add(List<Entry> part) {
+                all.addAll(part);
             }
 
             @Override
@@ -119,20 +123,23 @@ public final class SpreadRanks {
     }
 
     /** Each partition closes its seasons independently, so their end times differ slightly. */
-    public static Round seasons(Request request) {
+    public static Round<?> seasons(Request request) {
         int limit = request.number(LeaderboardFields.LIMIT, 100);
         List<Season> seasons = new ArrayList<>();
         int[] totals = new int[limit];
-        return new Round() {
+        return new Round<SpreadReaders.Sizes>() {
             @Override
-            public void ask(int partition, Leaderboards state, Leaderboard there) {
-                if (partition == 0) {
-                    seasons.addAll(state.seasons(there, limit));
+            public Reader<SpreadReaders.Sizes> reader(int partition) {
+                return new SpreadReaders.CountSeasons(List.copyOf(seasons), limit);
+            }
+
+            @Override
+            public void add(SpreadReaders.Sizes part) {
+                if (seasons.isEmpty()) {
+                    seasons.addAll(part.seasons());
                 }
                 for (int i = 0; i < seasons.size(); i++) {
-                    int at = i;
-                    state.inSeason(there, seasons.get(i).ordinal())
-                            .ifPresent(found -> totals[at] += state.view().size(found));
+                    totals[i] += part.sizes().get(i);
                 }
             }
 
@@ -148,7 +155,7 @@ public final class SpreadRanks {
         };
     }
 
-    private static Round around(
+    private static Round<?> around(
             Request request,
             String user,
             int each,
@@ -166,7 +173,7 @@ public final class SpreadRanks {
     }
 
     /** A round that reads members from the top. */
-    private static final class Top implements Round {
+    private static final class Top implements Round<SpreadReaders.Best> {
         private final int limit;
         private final End end;
         private final List<Entry> all = new ArrayList<>();
@@ -182,10 +189,16 @@ public final class SpreadRanks {
         }
 
         @Override
-        public void ask(int partition, Leaderboards state, Leaderboard there) {
-            Header own = Header.of(state, there);
-            header = Optional.of(header.map(before -> before.and(own)).orElse(own));
-            all.addAll(state.view().read(there, 0, limit));
+        public Reader<SpreadReaders.Best> reader(int partition) {
+            return new SpreadReaders.ReadBest(limit);
+        }
+
+        @Override
+        public void add(SpreadReaders.Best part) {
+            header =
+                    Optional.of(
+                            header.map(before -> before.and(part.header())).orElse(part.header()));
+            all.addAll(part.entries());
         }
 
         @Override
@@ -196,7 +209,7 @@ public final class SpreadRanks {
     }
 
     /** Finds a player. */
-    private static final class Found implements Round {
+    private static final class Found implements Round<SpreadReaders.Sought> {
         private final Player player;
         private final Next next;
         private final Step otherwise;
@@ -217,18 +230,14 @@ public final class SpreadRanks {
         }
 
         @Override
-        public void ask(int partition, Leaderboards state, Leaderboard there) {
-            total += state.view().size(there);
-            state.view()
-                    .place(there, there.member(player))
-                    .ifPresent(
-                            at ->
-                                    place =
-                                            Optional.of(
-                                                    new Place(
-                                                            partition,
-                                                            state.view().read(there, at, 1).get(0),
-                                                            player)));
+        public Reader<SpreadReaders.Sought> reader(int partition) {
+            return new SpreadReaders.FindPlayer(partition, player);
+        }
+
+        @Override
+        public void add(SpreadReaders.Sought part) {
+            total += part.size();
+            place = part.place().or(() -> place);
         }
 
         @Override
@@ -237,15 +246,8 @@ public final class SpreadRanks {
         }
     }
 
-    /**
-     * A member and the partition that it is in.
-     *
-     * @param entry the member's points and partition-local rank
-     */
-    private record Place(int partition, Entry entry, Player player) {}
-
     /** A round that reads the neighbours of a member. */
-    private static final class Neighbours implements Round {
+    private static final class Neighbours implements Round<SpreadReaders.Around> {
         private final Place place;
         private final int each;
         private final Function<List<Entry>, Step> end;
@@ -258,17 +260,15 @@ public final class SpreadRanks {
             this.end = end;
         }
 
-        /** On equal scores, members of lower partitions come first. */
         @Override
-        public void ask(int partition, Leaderboards state, Leaderboard there) {
-            Members members = new Members(state, Optional.of(there));
-            long score = place.entry().points().first();
-            int own = members.place(place.player().member()).orElse(-1);
-            int ahead = partition < place.partition() ? members.from(score) : members.above(score);
-            int from = own >= 0 ? own : ahead;
-            int first = Math.max(0, from - each);
-            before.addAll(members.read(first, from - first));
-            behind.addAll(members.read(own >= 0 ? own + 1 : from, each));
+        public Reader<SpreadReaders.Around> reader(int partition) {
+            return new SpreadReaders.ReadAround(partition, place, each);
+        }
+
+        @Override
+        public void add(SpreadReaders.Around part) {
+            before.addAll(part.before());
+            behind.addAll(part.behind());
         }
 
         @Override

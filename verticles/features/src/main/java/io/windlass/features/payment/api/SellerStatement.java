@@ -24,6 +24,11 @@ record SellerStatement(
         @Listing.Limit int limit,
         @Listing.Cursor Optional<String> cursor)
         implements Listing<Payment, SellerStatement.OrderLine> {
+    @Override
+    public int tenant() {
+        return seller.tenant();
+    }
+
     /** A page of a statement. */
     record OrderLines(
             @Property("The orders, newest first.") List<OrderLine> orders,

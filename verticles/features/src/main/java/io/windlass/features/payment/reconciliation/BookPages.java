@@ -13,6 +13,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.effect.JsonText;
 import io.windlass.kernel.endpoint.Endpoint.Method;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -58,7 +59,7 @@ public final class BookPages {
                                 PaymentPages.JSON,
                                 FileOptions.NAMES),
                         Optional.of(Scope.OPERATE),
-                        (Page.PartsReader<Payments>) request -> reconcile(request, settings)),
+                        new Uploads(settings)),
                 new Page<>(
                         Method.GET,
                         "/v1/reconciliations/{reconciliation_id}/mismatches",
@@ -159,6 +160,18 @@ public final class BookPages {
             }
         }
         return Read.good(true);
+    }
+
+    private record Uploads(PaymentSettings settings) implements Page.PartsReader<Payments> {
+        @Override
+        public Route route(PageRequest request) {
+            return Home.route(request.tenant());
+        }
+
+        @Override
+        public Page.Parts<Payments> open(PageRequest request) {
+            return reconcile(request, settings);
+        }
     }
 
     private static Page.Reading<Payments> mismatches(PageRequest request) {

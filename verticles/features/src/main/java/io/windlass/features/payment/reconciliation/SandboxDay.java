@@ -1,20 +1,21 @@
 package io.windlass.features.payment.reconciliation;
 
+import io.windlass.features.payment.rules.Home;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.SettlementItem;
 import io.windlass.features.payment.state.UtcDay;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Collects the sandbox's charges and refunds of a day, a few in each round. Used once. */
-final class SandboxDay implements Verb.Gathering<Payments>, Question<Payments> {
+final class SandboxDay implements Verb.Gathering<Payments> {
     private static final int ENTRIES_MAX = 100_000;
     private static final int ROUND_ENTRIES = 500;
 
@@ -22,7 +23,6 @@ final class SandboxDay implements Verb.Gathering<Payments>, Question<Payments> {
     private final UtcDay day;
     private final List<SettlementItem> entries = new ArrayList<>();
     private long nextNanos;
-    private boolean hasMore;
 
     SandboxDay(int tenant, UtcDay day) {
         this.tenant = tenant;
@@ -31,27 +31,35 @@ final class SandboxDay implements Verb.Gathering<Payments>, Question<Payments> {
     }
 
     @Override
-    public Question<Payments> question(int index) {
-        hasMore &= index > 0;
-        return this;
+    public boolean asks(int index, int partitions) {
+        return Home.isAt(tenant, index, partitions);
     }
 
-    /** Only the partition of the tenant's payments finds any entries. */
     @Override
-    public Finding<Payments> ask(Payments committed, Moment now) {
-        if (nextNanos <= day.lastNanos()) {
+    public BoundLookup<Payments> question(int index) {
+        return new Look(tenant, nextNanos, day.lastNanos())
+                .into(
+                        part -> {
+                            entries.addAll(part.entries);
+                            nextNanos = part.lastNanos + 1;
+                        });
+    }
+
+    /** The entries up to a time. */
+    private record Part(List<SettlementItem> entries, long lastNanos) {}
+
+    private record Look(int tenant, long fromNanos, long toNanos)
+            implements RowLookup<Payments, Part> {
+        @Override
+        public Part read(Payments committed, Moment now) {
             long last =
                     Math.min(
-                            day.lastNanos(),
-                            committed.sandboxByTime.end(tenant, nextNanos, ROUND_ENTRIES));
+                            toNanos, committed.sandboxByTime.end(tenant, fromNanos, ROUND_ENTRIES));
             List<SettlementItem> found =
-                    committed.sandboxByTime.between(tenant, nextNanos, last, Integer.MAX_VALUE);
+                    committed.sandboxByTime.between(tenant, fromNanos, last, Integer.MAX_VALUE);
             committed.archive().requireFetched();
-            entries.addAll(found);
-            hasMore |= last < day.lastNanos();
-            nextNanos = found.isEmpty() && last == day.lastNanos() ? nextNanos : last + 1;
+            return new Part(found, last);
         }
-        return new Finding.Found<>(Answer.done(out -> {}));
     }
 
     @Override
@@ -59,7 +67,7 @@ final class SandboxDay implements Verb.Gathering<Payments>, Question<Payments> {
         if (entries.size() > ENTRIES_MAX) {
             return Optional.of(Answer.rejected(PaymentRejection.DAY_TOO_LARGE));
         }
-        return hasMore
+        return nextNanos <= day.lastNanos()
                 ? Optional.empty()
                 : Optional.of(Answer.done(new BookQuestion.Entries(List.copyOf(entries))));
     }

@@ -12,8 +12,13 @@ import io.windlass.kernel.rule.Command;
 public final class Home {
     private Home() {}
 
-    private static Route route(int tenant) {
+    public static Route route(int tenant) {
         return Route.of(tenant, Ledger.PREFIX);
+    }
+
+    /** Whether the partition with this index is the tenant's. */
+    public static boolean isAt(int tenant, int index, int partitions) {
+        return route(tenant).partition(partitions).orElseThrow() == index;
     }
 
     public static Read<Verb.Intent<Payments>> submit(int tenant, Command<Payments> command) {

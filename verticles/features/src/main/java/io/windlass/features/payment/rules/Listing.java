@@ -31,6 +31,8 @@ public interface Listing<R, T> {
     @Property(value = "The next_cursor of the previous page.", example = "p-1")
     @interface Cursor {}
 
+    int tenant();
+
     /** The most rows that make the items of a page. */
     int limit();
 
@@ -55,7 +57,7 @@ public interface Listing<R, T> {
 
     Document page(List<T> items, Optional<String> nextCursor);
 
-    /** The reason to refuse the request if no partition has its subject. */
+    /** The reason to refuse the request if its subject is missing. */
     default Optional<PaymentRejection> missing(Payments committed) {
         return Optional.empty();
     }

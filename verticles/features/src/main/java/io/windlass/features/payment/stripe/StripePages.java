@@ -113,7 +113,7 @@ public record StripePages(PaymentSettings settings) {
                         ignored ->
                                 Read.good(
                                         new Verb.Preparation<>(
-                                                Home.ask(tenant, webhook),
+                                                webhook,
                                                 () ->
                                                         isSigned(request, webhook.secret())
                                                                 ? webhook.intent()

@@ -14,8 +14,8 @@ import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * A webhook of Stripe: a question that finds its payment, then a command. Refunds and disputes name
  * only a payment intent, so on the node's account any tenant may have the payment. Used once.
  */
-final class StripeWebhook implements Verb.Gathering<Payments>, Question<Payments> {
+final class StripeWebhook implements Verb.Gathering<Payments> {
     private static final int FEEDS_MAX = 100_000;
     private static final Answer FOUND = Answer.done(out -> {});
 
@@ -71,8 +71,22 @@ final class StripeWebhook implements Verb.Gathering<Payments>, Question<Payments
     }
 
     @Override
-    public Question<Payments> question(int index) {
-        return this;
+    public boolean asks(int index, int partitions) {
+        return sender.map(tenant -> Home.isAt(tenant, index, partitions)).orElse(true);
+    }
+
+    @Override
+    public BoundLookup<Payments> question(int index) {
+        String intent =
+                StripeObjects.id(
+                        object, type.startsWith("payment_intent.") ? "id" : "payment_intent");
+        Optional<Payment.Id> session = isOfSession() ? Optional.of(named()) : Optional.empty();
+        return new Find(sender, session, intent, settings.psp())
+                .into(
+                        found -> {
+                            account = found.account.or(() -> account);
+                            payment = found.payment.or(() -> payment);
+                        });
     }
 
     @Override
@@ -80,44 +94,50 @@ final class StripeWebhook implements Verb.Gathering<Payments>, Question<Payments
         return Optional.of(FOUND);
     }
 
-    @Override
-    public Finding<Payments> ask(Payments committed, Moment now) {
-        account = account.or(() -> sender.flatMap(committed.stripe.accounts::find));
-        if (isOfSession()) {
-            // A tenant can sign anything with its own secret, so it must not reach the node's
-            // account.
-            payment =
-                    committed
-                            .payments
-                            .find(named())
-                            .filter(one -> committed.books.standing(one).psp().isOwn())
-                            .map(Payment::id);
-        } else {
-            String intent =
-                    StripeObjects.id(
-                            object, type.startsWith("payment_intent.") ? "id" : "payment_intent");
+    private record Found(Optional<StripeAccount> account, Optional<Payment.Id> payment) {}
+
+    /** Finds the payment that a session names, or else that of a payment intent. */
+    private record Find(
+            Optional<Integer> sender, Optional<Payment.Id> session, String intent, Psp ofNode)
+            implements RowLookup<Payments, Found> {
+        @Override
+        public Found read(Payments committed, Moment now) {
+            Optional<StripeAccount> account = sender.flatMap(committed.stripe.accounts::find);
+            if (session.isPresent()) {
+                // A tenant can sign anything with its own secret, so it must not reach the node's
+                // account.
+                return new Found(
+                        account,
+                        committed
+                                .payments
+                                .find(session.get())
+                                .filter(one -> committed.books.standing(one).psp().isOwn())
+                                .map(Payment::id));
+            }
             Stream<StripeFeed.Id> feeds =
                     sender.isPresent()
-                            ? Stream.of(feed())
+                            ? Stream.of(ownFeed(sender.get(), account))
                             : committed
                                     .stripe
                                     .feedsByTime
                                     .between(0, Long.MAX_VALUE, FEEDS_MAX)
                                     .stream()
                                     .map(StripeFeed::id)
-                                    .filter(id -> id.psp() == settings.psp());
-            feeds.flatMap(id -> committed.stripe.payment(id, intent).stream())
-                    .findFirst()
-                    .ifPresent(found -> payment = Optional.of(found.id()));
+                                    .filter(id -> id.psp() == ofNode);
+            return new Found(
+                    account,
+                    feeds.flatMap(id -> committed.stripe.payment(id, intent).stream())
+                            .findFirst()
+                            .map(Payment::id));
         }
-        return new Finding.Found<>(FOUND);
+    }
+
+    private static StripeFeed.Id ownFeed(int tenant, Optional<StripeAccount> account) {
+        return new StripeFeed.Id(tenant, account.map(StripeAccount::psp).orElse(Psp.NONE));
     }
 
     private StripeFeed.Id feed() {
-        return sender.map(
-                        tenant ->
-                                new StripeFeed.Id(
-                                        tenant, account.map(StripeAccount::psp).orElse(Psp.NONE)))
+        return sender.map(tenant -> ownFeed(tenant, account))
                 .orElseGet(
                         () ->
                                 new StripeFeed.Id(

@@ -29,7 +29,8 @@ import java.util.Set;
  */
 record RemoteGroups(Remote remote, Logs logs) {
     Step<Topics> poll(PollRequest request, long nowNanos) {
-        Plan<Topics> poll = Poll.plan(request, new RemoteSource(remote, logs), nowNanos);
+        Plan<Topics> poll =
+                Poll.plan(request, new RemoteSource(remote, logs), logs.spread(), nowNanos);
         List<String> topics = request.sorted();
         return new RemoteTopics(remote, logs)
                 .refresh(
@@ -43,7 +44,7 @@ record RemoteGroups(Remote remote, Logs logs) {
 
     Step<Topics> acknowledge(Acknowledge all) {
         return exported(
-                GroupPlans.acknowledge(all),
+                GroupPlans.acknowledge(all, logs.spread()),
                 all.group(),
                 all.receipts().stream().map(Receipt::topic).toList());
     }
@@ -55,7 +56,7 @@ record RemoteGroups(Remote remote, Logs logs) {
                 remote.call(
                         kafka ->
                                 exported(
-                                        GroupPlans.commit(resolved(kafka, all)),
+                                        GroupPlans.commit(resolved(kafka, all), logs.spread()),
                                         all.group(),
                                         topics));
         return new RemoteTopics(remote, logs).refresh(topics, () -> seek);
@@ -118,7 +119,7 @@ record RemoteGroups(Remote remote, Logs logs) {
 
     private Step<Topics> export(Group.Id group, Set<String> topics) {
         return logs.readAll(
-                rows -> rows.readers.committed(group),
+                new GroupPlans.AllCommitted(group),
                 found -> {
                     Map<NamedPartition, Long> offsets = new HashMap<>();
                     found.stream()

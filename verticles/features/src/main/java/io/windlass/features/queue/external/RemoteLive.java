@@ -6,10 +6,10 @@ import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Follower;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Follower;
-import io.windlass.kernel.query.Question;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Broker.NamedPartition;
 import io.windlass.kernel.spi.queue.KeyedValue;
@@ -42,13 +42,20 @@ final class RemoteLive implements Follower<Topics> {
     }
 
     Verb.Watching<Topics> watching() {
-        return new Verb.Watching<>(new Verb.Inquiry<>(wanted.topic().route(), question()), this);
+        return new Verb.Watching<>(
+                new Verb.Inquiry<>(
+                        wanted.topic().route(), (rows, now) -> new Finding.Later<>(this::ask)),
+                this);
     }
 
     @Override
-    public Question<Topics> question() {
-        return (rows, now) ->
-                news.isEmpty() ? new Finding.Later<>(this::ask) : new Finding.Found<>(Logs.DONE);
+    public Plan<Topics> next() {
+        return logs ->
+                news.isEmpty()
+                        ? new Plan.Call<>(
+                                resume ->
+                                        ask(answer -> resume.accept(() -> new Plan.Done<>(answer))))
+                        : new Plan.Done<>(Logs.DONE);
     }
 
     @Override

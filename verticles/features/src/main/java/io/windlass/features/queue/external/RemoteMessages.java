@@ -22,6 +22,8 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Broker.NamedPartition;
 import io.windlass.kernel.spi.queue.KeyedValue;
@@ -136,8 +138,16 @@ record RemoteMessages(Remote remote, Logs logs) {
         return logs.lookUp(
                 List.of(wanted.topic()),
                 Topic.Id::topic,
-                (rows, topic) -> wanted.letters(rows),
+                topic -> new FindLetters(wanted),
                 found -> remote.call(kafka -> deadLetters(kafka, wanted, found.get(0))));
+    }
+
+    private record FindLetters(ReadLetters.Wanted wanted)
+            implements RowLookup<Topics, List<DeadLetter>> {
+        @Override
+        public List<DeadLetter> read(Topics rows, Moment now) {
+            return wanted.letters(rows);
+        }
     }
 
     private static Step<Topics> deadLetters(

@@ -10,6 +10,8 @@ import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Broker.NamedPartition;
 import io.windlass.kernel.spi.queue.KeyedValue;
@@ -85,14 +87,23 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
         return logs.lookUp(
                 lanes,
                 NamedPartition::topic,
-                (rows, name) -> cursor(rows, assignment.group(), name),
+                name -> new FindCursor(assignment.group(), name),
                 found -> then.apply(found.stream().flatMap(Optional::stream).toList()));
     }
 
-    private Optional<Cursor> cursor(Topics rows, Group group, NamedPartition name) {
-        return rows.lane(logs.tenant(), name)
-                .map(lane -> rows.readers.progress(group, lane))
-                .map(found -> new Cursor(name, found, !rows.readers.progress.contains(found.id())));
+    private record FindCursor(Group group, NamedPartition name)
+            implements RowLookup<Topics, Optional<Cursor>> {
+        @Override
+        public Optional<Cursor> read(Topics rows, Moment now) {
+            return rows.lane(group.id().tenant(), name)
+                    .map(lane -> rows.readers.progress(group, lane))
+                    .map(
+                            found ->
+                                    new Cursor(
+                                            name,
+                                            found,
+                                            !rows.readers.progress.contains(found.id())));
+        }
     }
 
     private static List<DeliverableRange> reaches(

@@ -16,6 +16,8 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Broker.NamedPartition;
 import io.windlass.kernel.spi.queue.Broker.TopicTerms;
@@ -172,15 +174,18 @@ record RemoteTopics(Remote remote, Logs logs) {
         return logs.lookUp(
                 found,
                 TopicTerms::name,
-                (rows, terms) -> {
-                    Topic.Id id = id(terms.name());
-                    return new Topic(
-                            id,
-                            0,
-                            new Topic.Terms(
-                                    terms.partitions(), retention(terms), rows.deliveriesMax(id)));
-                },
+                terms -> new Describe(id(terms.name()), terms),
                 topics -> new Plan.Done<>(answer.apply(topics)));
+    }
+
+    private record Describe(Topic.Id id, TopicTerms terms) implements RowLookup<Topics, Topic> {
+        @Override
+        public Topic read(Topics rows, Moment now) {
+            return new Topic(
+                    id,
+                    0,
+                    new Topic.Terms(terms.partitions(), retention(terms), rows.deliveriesMax(id)));
+        }
     }
 
     private static Answer first(List<Topic> found) {

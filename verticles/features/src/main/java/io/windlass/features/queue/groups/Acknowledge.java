@@ -2,8 +2,10 @@ package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Receipt;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -28,6 +30,9 @@ public record Acknowledge(
 
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
+        if (Logs.areElsewhere(state, group.tenant(), receipts.stream().map(Receipt::lane))) {
+            return Outcome.answered(SharedTable.STALE);
+        }
         Group found = state.readers.group(group);
         List<Receipt> valid =
                 receipts.stream()

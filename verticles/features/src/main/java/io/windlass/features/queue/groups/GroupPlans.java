@@ -1,17 +1,20 @@
 package io.windlass.features.queue.groups;
 
-import io.windlass.features.queue.state.ConsumerGroups;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Receipt;
+import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.spi.queue.ReaderGroups;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +25,13 @@ import java.util.TreeMap;
 public final class GroupPlans {
     private GroupPlans() {}
 
-    /** An offset as the log of its topic sees it. */
-    private record Checked(SetOffsets.Offset offset, Optional<QueueRejection> refusal) {
-        static Checked in(Topics rows, int tenant, SetOffsets.Offset offset) {
+    /** An offset as the log of its partition sees it. */
+    private record Checked(SetOffsets.Offset offset, Optional<QueueRejection> refusal) {}
+
+    private record Check(int tenant, SetOffsets.Offset offset)
+            implements RowLookup<Topics, Checked> {
+        @Override
+        public Checked read(Topics rows, Moment now) {
             return new Checked(
                     rows.lane(tenant, offset.lane())
                             .map(lane -> offset.within(lane.start(), lane.end()))
@@ -33,12 +40,21 @@ public final class GroupPlans {
         }
     }
 
-    /** Gives each log the receipts of its topics. */
-    public static Plan<Topics> acknowledge(Acknowledge all) {
+    /** Reads the committed offsets of a group in the partitions of one log. */
+    public record AllCommitted(Group.Id group)
+            implements RowLookup<Topics, List<ReaderGroups.Committed>> {
+        @Override
+        public List<ReaderGroups.Committed> read(Topics rows, Moment now) {
+            return rows.readers.committed(group);
+        }
+    }
+
+    /** Gives each log the receipts of its partitions. */
+    public static Plan<Topics> acknowledge(Acknowledge all, SpreadTopics spread) {
         return count -> {
             Map<Integer, QueueCommand> commands = new TreeMap<>();
-            new Logs(all.group().tenant(), count)
-                    .split(all.receipts(), Receipt::topic)
+            new Logs(all.group().tenant(), count, spread)
+                    .split(all.receipts(), Receipt::lane)
                     .forEach((log, part) -> commands.put(log, all.with(part)));
             return Logs.submit(
                     commands,
@@ -53,13 +69,13 @@ public final class GroupPlans {
     }
 
     /** Checks all offsets, so that a wrong one changes nothing, and then sets them. */
-    public static Plan<Topics> commit(SetOffsets all) {
+    public static Plan<Topics> commit(SetOffsets all, SpreadTopics spread) {
         return count -> {
-            Logs logs = new Logs(all.group().tenant(), count);
-            return logs.lookUp(
+            Logs logs = new Logs(all.group().tenant(), count, spread);
+            return logs.lookUpLanes(
                     all.offsets(),
-                    SetOffsets.Offset::topic,
-                    (rows, offset) -> Checked.in(rows, logs.tenant(), offset),
+                    SetOffsets.Offset::lane,
+                    offset -> new Check(logs.tenant(), offset),
                     checked -> commit(logs, all, checked));
         };
     }
@@ -72,7 +88,7 @@ public final class GroupPlans {
             return new Plan.Done<>(Answer.rejected(refusal.get()));
         }
         List<SetOffsets.Offset> offsets = checked.stream().map(Checked::offset).toList();
-        Map<Integer, List<SetOffsets.Offset>> parts = logs.split(offsets, SetOffsets.Offset::topic);
+        Map<Integer, List<SetOffsets.Offset>> parts = logs.split(offsets, SetOffsets.Offset::lane);
         Group.Id group = all.group();
         int coordinator = logs.of(group.group());
         List<SetOffsets.Offset> local = parts.getOrDefault(coordinator, List.of());
@@ -104,8 +120,7 @@ public final class GroupPlans {
         return count -> {
             Logs logs = new Logs(group.tenant(), count);
             return logs.readAll(
-                    rows -> removal(rows.readers, group),
-                    removals -> remove(logs.of(group.group()), removals));
+                    new FindRemoval(group), removals -> remove(logs.of(group.group()), removals));
         };
     }
 
@@ -120,10 +135,18 @@ public final class GroupPlans {
                 : Logs.submit(commands, answers -> new Plan.Done<>(answers.get(0)));
     }
 
-    private static Optional<RemoveGroup> removal(ConsumerGroups readers, Group.Id id) {
-        return readers.groups
-                .find(id)
-                .map(group -> readers.progressOf(group).stream().map(Progress::id).toList())
-                .map(progress -> new RemoveGroup(id, progress, false));
+    private record FindRemoval(Group.Id id) implements RowLookup<Topics, Optional<RemoveGroup>> {
+        @Override
+        public Optional<RemoveGroup> read(Topics rows, Moment now) {
+            return rows.readers
+                    .groups
+                    .find(id)
+                    .map(
+                            group ->
+                                    rows.readers.progressOf(group).stream()
+                                            .map(Progress::id)
+                                            .toList())
+                    .map(progress -> new RemoveGroup(id, progress, false));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.queue.http;
 
+import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -12,25 +13,28 @@ import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 
 /** Builds the endpoints whose requests reach several logs. */
 final class Endpoints {
     private Endpoints() {}
 
-    /** An endpoint that asks all logs. */
+    /** An endpoint that asks several logs. */
     static <R> Endpoint<Topics> gathers(
             RecordEndpoint head,
             Class<R> type,
             Class<? extends Record> answer,
-            Function<R, Verb.Gathering<Topics>> gathering) {
+            BiFunction<R, SpreadTopics, Verb.Gathering<Topics>> gathering) {
         RecordRequest<R> form = RecordRequest.of(type, head.method(), head.path());
         return of(
                 head,
                 form,
                 new Verb.Ask<>(
                         RecordEndpoint.result(answer),
-                        request -> Read.good(gathering.apply(form.read(request)))));
+                        request ->
+                                Read.good(
+                                        gathering.apply(
+                                                form.read(request),
+                                                SpreadTopics.of(request::shared)))));
     }
 
     /** An endpoint that runs a plan. */

@@ -10,10 +10,12 @@ import io.windlass.features.queue.groups.OffsetsSet;
 import io.windlass.features.queue.groups.SetOffsets;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Receipt;
+import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.NameHolder;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.record.Property;
@@ -109,12 +111,13 @@ public final class GroupEndpoints {
                                 "Polls the next messages for a member of a consumer group"),
                         PollRequest.class,
                         RecordEndpoint.result(Polled.class),
-                        (read, request) -> Poll.plan(read, source, request.timeNanos())),
+                        (read, request) ->
+                                Poll.plan(read, source, spread(request), request.timeNanos())),
                 Endpoints.runs(
                         post(808, "/ack", "Acknowledges messages"),
                         AckRequest.class,
                         Acknowledged.RESULT,
-                        (read, request) -> GroupPlans.acknowledge(read.command())),
+                        (read, request) -> GroupPlans.acknowledge(read.command(), spread(request))),
                 Endpoints.runs(
                         post(
                                 809,
@@ -122,12 +125,12 @@ public final class GroupEndpoints {
                                 "Negatively acknowledges messages, so that they are redelivered"),
                         NackRequest.class,
                         Acknowledged.RESULT,
-                        (read, request) -> GroupPlans.acknowledge(read.command())),
+                        (read, request) -> GroupPlans.acknowledge(read.command(), spread(request))),
                 Endpoints.runs(
                         post(810, "/offsets", "Resets the offsets of a consumer group"),
                         OffsetsRequest.class,
                         OffsetsSet.RESULT,
-                        (read, request) -> GroupPlans.commit(read.command())),
+                        (read, request) -> GroupPlans.commit(read.command(), spread(request))),
                 Endpoints.gathers(
                         RecordEndpoint.get(
                                 811,
@@ -136,7 +139,7 @@ public final class GroupEndpoints {
                                 "Describes a consumer group with its offsets and lag"),
                         Group.Id.class,
                         GroupState.class,
-                        ShowGroup::new),
+                        (id, spread) -> new ShowGroup(id)),
                 Endpoints.runs(
                         RecordEndpoint.delete(
                                 816,
@@ -146,6 +149,10 @@ public final class GroupEndpoints {
                         Group.Id.class,
                         Result.of(Result.Member.of("group", Shapes.text("shipping"))),
                         (id, request) -> GroupPlans.remove(id)));
+    }
+
+    private static SpreadTopics spread(Request request) {
+        return SpreadTopics.of(request::shared);
     }
 
     private static RecordEndpoint post(int number, String action, String summary) {

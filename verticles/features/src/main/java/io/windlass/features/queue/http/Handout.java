@@ -16,6 +16,7 @@ public final class Handout {
     static final int BYTES_WANTED = 1 << 20;
 
     private final PollRequest request;
+    private final int countMax;
     private final List<Polled.Given> kept = new ArrayList<>();
     private final List<Polled.Given> offered = new ArrayList<>();
     private final List<Portion> portions = new ArrayList<>();
@@ -23,7 +24,34 @@ public final class Handout {
     private int offeredBytes;
 
     Handout(PollRequest request) {
-        this.request = request;
+        this(new Left(request, request.limit(), 0));
+    }
+
+    /** Goes on with the room that another handout has left. */
+    Handout(Left left) {
+        this.request = left.request;
+        this.countMax = left.count;
+        this.keptBytes = left.keptBytes;
+    }
+
+    /** The room of a handout without an open offer. */
+    record Left(PollRequest request, int count, int keptBytes) {}
+
+    /** The offer of one log. */
+    record Offer(List<Polled.Given> messages, List<Portion> portions, int bytes) {}
+
+    Left left() {
+        return new Left(request, countMax - kept.size(), keptBytes);
+    }
+
+    Offer offered() {
+        return new Offer(offered, portions, offeredBytes);
+    }
+
+    void receive(Offer offer) {
+        offered.addAll(offer.messages);
+        portions.addAll(offer.portions);
+        offeredBytes += offer.bytes;
     }
 
     List<Polled.Given> messages() {
@@ -34,7 +62,7 @@ public final class Handout {
     public int room() {
         return isGap() || keptBytes + offeredBytes >= BYTES_WANTED
                 ? 0
-                : request.limit() - kept.size() - offered.size();
+                : countMax - kept.size() - offered.size();
     }
 
     private boolean isGap() {

@@ -1,8 +1,5 @@
 package io.windlass.features.queue.http;
 
-import static io.windlass.kernel.endpoint.Endpoint.Scope.OPERATE;
-import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
-
 import io.windlass.features.queue.groups.Redrive;
 import io.windlass.features.queue.groups.Redriven;
 import io.windlass.features.queue.state.DeadLetter;
@@ -10,19 +7,24 @@ import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.AnswerNumbers;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The HTTP endpoints of dead letters. */
 public final class LetterEndpoints {
@@ -49,25 +51,12 @@ public final class LetterEndpoints {
     }
 
     private static Endpoint<Topics> list(Unpacker unpacker) {
-        RecordRequest<ReadLetters.Wanted> form =
-                RecordRequest.of(ReadLetters.Wanted.class, Endpoint.Method.GET, PATH);
-        return new Endpoint<>(
-                812,
-                Endpoint.Method.GET,
-                PATH,
-                READ,
-                "Lists the dead letters of a topic",
-                form.fields(),
-                Optional.empty(),
-                new Verb.Ask<>(
-                        RecordEndpoint.result(ReadLetters.Page.class),
-                        request -> {
-                            ReadLetters.Wanted wanted = form.read(request);
-                            return Read.good(
-                                    new Verb.Inquiry<>(
-                                            wanted.topic().route(),
-                                            new ReadLetters(wanted, unpacker)));
-                        }));
+        return Endpoints.gathers(
+                RecordEndpoint.get(
+                        812, PATH, Endpoint.Scope.READ, "Lists the dead letters of a topic"),
+                ReadLetters.Wanted.class,
+                ReadLetters.Page.class,
+                (wanted, spread) -> new ReadLetters(wanted, unpacker, spread));
     }
 
     private static Endpoint<Topics> redrive() {
@@ -78,7 +67,7 @@ public final class LetterEndpoints {
                 813,
                 Endpoint.Method.POST,
                 path,
-                OPERATE,
+                Endpoint.Scope.OPERATE,
                 "Redrives up to 1,000 dead letters to their consumer groups",
                 form.fields(),
                 Optional.empty(),
@@ -87,22 +76,67 @@ public final class LetterEndpoints {
     }
 
     public static Verb.Preparation<Topics> redrive(RedriveRequest read) {
-        List<DeadLetter.Id> found = new ArrayList<>();
-        Question<Topics> question =
-                (committed, now) -> {
-                    found.clear();
-                    Optional<Topic> topic = committed.topics.find(read.topic);
-                    topic.ifPresent(one -> found.addAll(letters(committed, one, read.group)));
-                    return topic.isPresent()
-                            ? new Finding.Found<>(Answer.done(out -> {}))
-                            : new Finding.Found<>(Answer.rejected(QueueRejection.TOPIC_NOT_FOUND));
-                };
-        Route route = read.topic.route();
+        List<Letters> found = new ArrayList<>();
         return new Verb.Preparation<>(
-                new Verb.Inquiry<>(route, question),
-                () ->
-                        new Verb.Intent<>(
-                                route, new Redrive(read.topic, read.reason, List.copyOf(found))));
+                new Verb.Inquiry<>(read.topic.route(), new FindLetters(read).into(found::add)),
+                () -> {
+                    Plan<Topics> everywhere = logs -> redrive(read, 0, logs, 0);
+                    return new Verb.Intent<>(
+                            read.topic.route(),
+                            new Redrive(read.topic, read.reason, found.get(0).ids),
+                            Optional.empty(),
+                            found.get(0).isSpread
+                                    ? Optional.of(first -> everywhere)
+                                    : Optional.empty());
+                });
+    }
+
+    /**
+     * Redrives in the log that comes {@code shift} places after the topic's home, and in the later
+     * ones.
+     */
+    private static Plan.Step<Topics> redrive(RedriveRequest read, int shift, int logs, long done) {
+        if (shift == logs || done >= REDRIVEN_MAX) {
+            return new Plan.Done<>(Answer.done(out -> out.number("redriven", done)));
+        }
+        Route route = read.topic.route().shifted(shift);
+        List<DeadLetter.Id> ids = new ArrayList<>();
+        Plan<Topics> one =
+                new Verb.Preparation<>(
+                        new Verb.Inquiry<>(
+                                route, new FindLetters(read).into(found -> ids.addAll(found.ids))),
+                        () ->
+                                new Verb.Intent<>(
+                                        route,
+                                        new Redrive(
+                                                read.topic,
+                                                read.reason,
+                                                ids.stream().limit(REDRIVEN_MAX - done).toList())));
+        return Plan.after(
+                one.begin(logs),
+                answer -> {
+                    if (answer instanceof Answer.Accepted) {
+                        return redrive(
+                                read, shift + 1, logs, done + AnswerNumbers.of(answer, "redriven"));
+                    }
+                    return new Plan.Done<>(done == 0 ? answer : Unavailable.UNDER_WAY);
+                });
+    }
+
+    private record Letters(List<DeadLetter.Id> ids, boolean isSpread) {}
+
+    private record FindLetters(RedriveRequest read) implements Lookup<Topics, Letters> {
+        @Override
+        public Finding<Topics> ask(Topics committed, Moment now, Consumer<Letters> found) {
+            Optional<Topic> topic = committed.topics.find(read.topic);
+            return topic.isPresent()
+                    ? Lookup.done(
+                            found,
+                            new Letters(
+                                    letters(committed, topic.get(), read.group),
+                                    committed.spreads.has(topic.get())))
+                    : new Finding.Found<>(Answer.rejected(QueueRejection.TOPIC_NOT_FOUND));
+        }
     }
 
     private static List<DeadLetter.Id> letters(

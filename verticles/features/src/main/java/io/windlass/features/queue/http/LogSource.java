@@ -10,8 +10,9 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.KeyedValue;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Reads the messages of a poll from the logs. */
@@ -32,17 +34,27 @@ record LogSource(Unpacker unpacker) implements PollSource {
             int log,
             Handout handout,
             Function<Answer, Plan.Step<Topics>> then) {
-        Question<Topics> question =
-                (rows, now) -> {
-                    List<DeliverableRange> all = reaches(rows, assignment, log, now);
-                    // The oldest message comes first, so that a busy lane does not starve the
-                    // others.
-                    all.sort(
-                            DeliverableRange.BY_DUE_TIME.thenComparingLong(
-                                    one -> arrival(rows, one)));
-                    return read(rows, all, handout);
-                };
-        return new Plan.Ask<>(Map.of(log, question), then);
+        return new Plan.Ask<>(
+                Map.of(
+                        log,
+                        new Collect(unpacker, assignment, log, handout.left())
+                                .into(handout::receive)),
+                then);
+    }
+
+    private record Collect(Unpacker unpacker, Assignment assignment, int log, Handout.Left left)
+            implements Lookup<Topics, Handout.Offer> {
+        @Override
+        public Finding<Topics> ask(Topics rows, Moment now, Consumer<Handout.Offer> found) {
+            if (Logs.areElsewhere(
+                    rows, assignment.group().id().tenant(), assignment.lanes().get(log).stream())) {
+                return new Finding.Found<>(SharedTable.STALE);
+            }
+            List<DeliverableRange> all = reaches(rows, assignment, log, now);
+            // The oldest message comes first, so that a busy lane does not starve the others.
+            all.sort(DeliverableRange.BY_DUE_TIME.thenComparingLong(one -> arrival(rows, one)));
+            return new LogSource(unpacker).read(rows, all, new Handout(left), found);
+        }
     }
 
     private static long arrival(Topics rows, DeliverableRange reach) {
@@ -66,7 +78,11 @@ record LogSource(Unpacker unpacker) implements PollSource {
     /**
      * Copies the index of as many reaches as can fill the handout, and reads them on the worker.
      */
-    private Finding<Topics> read(Topics rows, List<DeliverableRange> reaches, Handout handout) {
+    private Finding<Topics> read(
+            Topics rows,
+            List<DeliverableRange> reaches,
+            Handout handout,
+            Consumer<Handout.Offer> found) {
         Map<DeliverableRange, LaneIndex> indexes = new LinkedHashMap<>();
         long room = handout.room();
         for (int i = 0; i < reaches.size() && room > 0; i++) {
@@ -85,7 +101,7 @@ record LogSource(Unpacker unpacker) implements PollSource {
                 Handout.BYTES_WANTED,
                 reader -> {
                     indexes.forEach((reach, index) -> offer(reader, reach, index, handout));
-                    return later -> new Finding.Found<>(Logs.DONE);
+                    return later -> Lookup.done(found, handout.offered());
                 });
     }
 
@@ -126,33 +142,24 @@ record LogSource(Unpacker unpacker) implements PollSource {
                 .lanes()
                 .keySet()
                 .forEach(log -> waits.put(log, new Wait(assignment, log, waitNanos)));
-        return new Plan.Ask<>(
-                new TreeMap<>(waits),
-                Plan.ifAccepted(
-                        () -> then.apply(waits.values().stream().noneMatch(one -> one.hasNews))));
+        return Logs.ask(waits, hasNews -> then.apply(hasNews.isEmpty()));
     }
 
     /** Waits in one log for a message, or for a rebalance of the group. */
-    private static final class Wait implements Question<Topics> {
-        private final Assignment assignment;
-        private final int log;
-        private final long waitNanos;
-        private boolean hasNews;
-
-        Wait(Assignment assignment, int log, long waitNanos) {
-            this.assignment = assignment;
-            this.log = log;
-            this.waitNanos = waitNanos;
+    private record Wait(Assignment assignment, int log, long waitNanos)
+            implements Lookup<Topics, Boolean> {
+        @Override
+        public boolean mayWait() {
+            return true;
         }
 
         @Override
-        public Finding<Topics> ask(Topics rows, Moment now) {
+        public Finding<Topics> ask(Topics rows, Moment now, Consumer<Boolean> hasNews) {
             Group group = rows.readers.group(assignment.group().id());
             boolean isRebalanced =
                     !group.members().isEmpty() && !group.state().equals(assignment.group().state());
-            hasNews = isRebalanced || !reaches(rows, assignment, log, now).isEmpty();
-            if (hasNews) {
-                return new Finding.Found<>(Logs.DONE);
+            if (isRebalanced || !reaches(rows, assignment, log, now).isEmpty()) {
+                return Lookup.done(hasNews, true);
             }
             List<TopicPartition.Id> lanes =
                     assignment.lanes().get(log).stream()

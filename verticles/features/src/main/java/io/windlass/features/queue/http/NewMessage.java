@@ -1,11 +1,13 @@
 package io.windlass.features.queue.http;
 
 import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.batch.Murmur2;
 import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +50,10 @@ public record NewMessage(
         return messageId.isPresent() || deliverAtNanos.isPresent();
     }
 
+    Optional<Id128> id() {
+        return messageId.map(words -> CommandId.of(words).value());
+    }
+
     /**
      * Decodes the content of the message.
      *
@@ -70,11 +76,11 @@ public record NewMessage(
                                                                         keptHeaders()))));
     }
 
-    /** Its partition. Messages without a key that come in the same request share one. */
-    public int partitionOf(KeyedValue content, int partitions, long nowNanos) {
+    /** Its partition. Messages without a key that have the same {@code seed} share one. */
+    public int partitionOf(KeyedValue content, int partitions, long seed) {
         return partition
                 .or(() -> content.key().map(bytes -> Murmur2.partition(bytes, partitions)))
-                .orElseGet(() -> (int) Long.remainderUnsigned(Hashes.mix(nowNanos), partitions));
+                .orElseGet(() -> (int) Long.remainderUnsigned(Hashes.mix(seed), partitions));
     }
 
     private Read<Optional<ByteBuffer>> bytes(String name, Optional<String> text) {

@@ -9,12 +9,16 @@ import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,18 +61,33 @@ public final class Poll {
     /** The group and the member, as the coordinator has them. */
     private record Standing(Group group, Optional<GroupMember> member, boolean isShared) {}
 
-    private Poll(PollRequest request, PollSource source, int logCount, long nowNanos) {
+    private record FindStanding(Group.Id id, String member) implements RowLookup<Topics, Standing> {
+        @Override
+        public Standing read(Topics rows, Moment now) {
+            Group group = rows.readers.group(id);
+            return new Standing(group, rows.readers.member(group, member), group.isShared(rows));
+        }
+    }
+
+    private Poll(PollRequest request, PollSource source, Logs logs, long nowNanos) {
         this.request = request;
         this.source = source;
-        this.logs = new Logs(request.group().tenant(), logCount);
+        this.logs = logs;
         this.coordinator = logs.of(request.group().group());
         this.handout = new Handout(request);
         this.nowNanos = nowNanos;
         this.waitNanos = request.waitNanos();
     }
 
-    public static Plan<Topics> plan(PollRequest request, PollSource source, long nowNanos) {
-        return count -> new Poll(request, source, count, nowNanos).round();
+    public static Plan<Topics> plan(
+            PollRequest request, PollSource source, SpreadTopics spread, long nowNanos) {
+        return count ->
+                new Poll(
+                                request,
+                                source,
+                                new Logs(request.group().tenant(), count, spread),
+                                nowNanos)
+                        .round();
     }
 
     private Plan.Step<Topics> round() {
@@ -80,25 +99,20 @@ public final class Poll {
         return logs.lookUp(
                 remote,
                 topic -> topic,
-                (rows, topic) -> rows.topics.find(new Topic.Id(logs.tenant(), topic)),
+                topic -> new FindTopic(new Topic.Id(logs.tenant(), topic)),
                 this::askCoordinator);
     }
 
-    private Plan.Step<Topics> askCoordinator(List<Optional<Topic>> remote) {
+    private Plan.Step<Topics> askCoordinator(List<Optional<FindTopic.Found>> remote) {
         Map<String, Integer> sizes = new TreeMap<>();
         remote.stream()
                 .flatMap(Optional::stream)
+                .map(FindTopic.Found::topic)
                 .forEach(topic -> sizes.put(topic.id().topic(), topic.terms().partitions()));
         return logs.lookUp(
                 List.of(request.group()),
                 Group.Id::group,
-                (rows, id) -> {
-                    Group group = rows.readers.group(id);
-                    return new Standing(
-                            group,
-                            rows.readers.member(group, request.member()),
-                            group.isShared(rows));
-                },
+                id -> new FindStanding(id, request.member()),
                 found -> attend(found.get(0), request.join(sizes)));
     }
 
@@ -121,8 +135,7 @@ public final class Poll {
         }
         boolean isStable = standing.group.state().phase() == Group.Phase.STABLE;
         own = isStable ? Assignment.assigned(member.get().assignment()).all() : List.of();
-        Map<Integer, List<Broker.NamedPartition>> lanes =
-                logs.split(own, Broker.NamedPartition::topic);
+        Map<Integer, List<Broker.NamedPartition>> lanes = logs.split(own, lane -> lane);
         List<Integer> order = new ArrayList<>(lanes.keySet());
         // Polls begin with different logs, so that a busy one does not starve the others.
         Collections.rotate(order, (int) Hashes.mix(nowNanos));

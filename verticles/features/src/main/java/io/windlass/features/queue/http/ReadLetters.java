@@ -3,12 +3,16 @@ package io.windlass.features.queue.http;
 import io.windlass.features.queue.state.DeadLetter;
 import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
@@ -17,17 +21,30 @@ import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** Reads the dead letters of a topic with their messages, the oldest first. */
-public final class ReadLetters implements Question<Topics> {
+/**
+ * Reads the dead letters of a topic with their messages, the oldest first; those of a spread topic
+ * one log after the other. The high bits of its cursors are the index of the log.
+ */
+public final class ReadLetters implements Verb.Gathering<Topics> {
     public static final int BYTES_WANTED = 1 << 20;
+    private static final int NUMBER_BITS = 32;
 
     private final Wanted wanted;
     private final Unpacker unpacker;
+    private final SpreadTopics spread;
+    private final boolean isSpread;
+    private final long cursor;
+    private final List<Told> messages = new ArrayList<>();
+    private Optional<String> next = Optional.empty();
 
-    ReadLetters(Wanted wanted, Unpacker unpacker) {
+    ReadLetters(Wanted wanted, Unpacker unpacker, SpreadTopics spread) {
         this.wanted = wanted;
         this.unpacker = unpacker;
+        this.spread = spread;
+        this.isSpread = spread.has(wanted.topic);
+        this.cursor = wanted.cursor.map(Long::parseLong).orElse(0L);
     }
 
     /** The dead letters that a client wants to see. */
@@ -93,21 +110,74 @@ public final class ReadLetters implements Question<Topics> {
             implements RecordDocument {}
 
     @Override
-    public Finding<Topics> ask(Topics committed, Moment now) {
-        Optional<Topic> topic = committed.topics.find(wanted.topic);
-        if (topic.isEmpty()) {
-            return new Finding.Found<>(Answer.rejected(QueueRejection.TOPIC_NOT_FOUND));
+    public boolean asks(int index, int logs) {
+        return next.isEmpty()
+                && spread.mayBeIn(wanted.topic, index, logs)
+                && (!isSpread || index >= cursor >>> NUMBER_BITS);
+    }
+
+    @Override
+    public BoundLookup<Topics> question(int index) {
+        long base = isSpread ? (long) index << NUMBER_BITS : 0;
+        boolean isFull =
+                messages.stream().mapToLong(one -> one.message.size()).sum() >= BYTES_WANTED;
+        return new Look(
+                        wanted.topic,
+                        isSpread,
+                        unpacker,
+                        Math.max(0, cursor - base),
+                        isFull ? 0 : wanted.limit - messages.size())
+                .into(
+                        part -> {
+                            messages.addAll(part.messages);
+                            next = part.last.map(number -> Long.toString(base + number));
+                        });
+    }
+
+    @Override
+    public Optional<Answer> answer() {
+        return Optional.of(Answer.done(new Page(List.copyOf(messages), next)));
+    }
+
+    /** The dead letters of one log; {@code last} is the number after which it has more. */
+    private record Part(List<Told> messages, Optional<Long> last) {}
+
+    private record Look(Topic.Id id, boolean isSpread, Unpacker unpacker, long after, int room)
+            implements Lookup<Topics, Part> {
+        @Override
+        public Finding<Topics> ask(Topics committed, Moment now, Consumer<Part> found) {
+            Optional<Topic> topic = committed.topics.find(id);
+            if (topic.isEmpty()) {
+                return new Finding.Found<>(Answer.rejected(QueueRejection.TOPIC_NOT_FOUND));
+            }
+            if (committed.spreads.has(topic.get()) != isSpread) {
+                return new Finding.Found<>(SharedTable.STALE);
+            }
+            List<DeadLetter> letters = committed.deadLetters.of(topic.get(), after, room + 1);
+            List<Optional<LaneIndex>> indexes =
+                    letters.stream().map(letter -> index(committed, letter.id())).toList();
+            return MessageDecoder.trace(
+                    unpacker,
+                    BYTES_WANTED,
+                    reader -> {
+                        Part part = read(reader, letters, indexes);
+                        return rows -> Lookup.done(found, part);
+                    });
         }
-        List<DeadLetter> letters = wanted.letters(committed);
-        List<Optional<LaneIndex>> indexes =
-                letters.stream().map(letter -> index(committed, letter.id())).toList();
-        return MessageDecoder.trace(
-                unpacker,
-                BYTES_WANTED,
-                reader -> {
-                    Answer page = Answer.done(page(reader, letters, indexes));
-                    return rows -> new Finding.Found<>(page);
-                });
+
+        private Part read(
+                MessageDecoder reader,
+                List<DeadLetter> letters,
+                List<Optional<LaneIndex>> indexes) {
+            List<Told> messages = new ArrayList<>();
+            for (int i = 0; i < letters.size(); i++) {
+                if (i == room || !add(reader, letters.get(i), indexes.get(i), messages)) {
+                    return new Part(
+                            messages, Optional.of(i == 0 ? after : letters.get(i - 1).number()));
+                }
+            }
+            return new Part(messages, Optional.empty());
+        }
     }
 
     /** The index at a dead letter; empty if its message has expired. */
@@ -116,17 +186,6 @@ public final class ReadLetters implements Question<Topics> {
                 .lane(id.progress().lane())
                 .filter(lane -> lane.start() <= id.offset())
                 .map(lane -> committed.indexes.from(lane, id.offset(), 1));
-    }
-
-    private Page page(
-            MessageDecoder reader, List<DeadLetter> letters, List<Optional<LaneIndex>> indexes) {
-        List<Told> messages = new ArrayList<>();
-        for (int i = 0; i < letters.size(); i++) {
-            if (i == wanted.limit || !add(reader, letters.get(i), indexes.get(i), messages)) {
-                return new Page(messages, Optional.of(Long.toString(letters.get(i - 1).number())));
-            }
-        }
-        return new Page(messages, Optional.empty());
     }
 
     /** Adds the message of a dead letter; false if the reader has no room for it. */

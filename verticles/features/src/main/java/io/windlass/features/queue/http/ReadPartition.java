@@ -9,6 +9,7 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.features.queue.topics.QueueLog;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Moment;
@@ -46,6 +47,9 @@ public final class ReadPartition implements Question<Topics> {
         }
         if (request.partition() >= topic.get().terms().partitions()) {
             return refused(QueueRejection.PARTITION_NOT_FOUND);
+        }
+        if (!committed.spreads.isHere(topic.get(), request.partition())) {
+            return new Finding.Found<>(SharedTable.STALE);
         }
         TopicPartition lane = committed.lane(topic.get(), request.partition());
         if (from.isEmpty() && request.sinceAtNanos().isPresent()) {

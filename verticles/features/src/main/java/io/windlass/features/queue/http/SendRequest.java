@@ -2,26 +2,23 @@ package io.windlass.features.queue.http;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.batch.BatchWriter;
-import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.features.queue.topics.Send;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordRequest;
-import io.windlass.kernel.rule.CommandId;
-import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 
 /** Messages that a client sends by HTTP. */
 public record SendRequest(
@@ -58,50 +55,49 @@ public record SendRequest(
     }
 
     private Verb.Preparation<Topics> preparation(List<KeyedValue> contents, long nowNanos) {
-        Route route = topic.route();
-        FindPartitions question = new FindPartitions(topic);
+        List<FindTopic.Found> found = new ArrayList<>();
         return new Verb.Preparation<>(
-                new Verb.Inquiry<>(route, question),
-                () -> {
-                    Parts parts = new Parts(question.count, nowNanos);
-                    for (int i = 0; i < contents.size(); i++) {
-                        parts.add(i, messages.get(i), contents.get(i));
-                    }
-                    return new Verb.Intent<>(route, new Send(topic, parts.all()));
-                });
+                FindTopic.required(topic, found::add),
+                () -> intent(found.get(0), contents, nowNanos));
     }
 
-    /** Reads the partition count of a topic. */
-    private static final class FindPartitions implements Question<Topics> {
-        private final Topic.Id topic;
-        private int count;
-
-        FindPartitions(Topic.Id topic) {
-            this.topic = topic;
+    private Verb.Intent<Topics> intent(
+            FindTopic.Found found, List<KeyedValue> contents, long nowNanos) {
+        int count = found.topic().terms().partitions();
+        if (found.isSpread()) {
+            Plan<Topics> plan = new SpreadSend(this, contents, count, nowNanos);
+            return new Verb.Intent<>(
+                    topic.route(),
+                    new Send(topic, List.of()),
+                    Optional.empty(),
+                    Optional.of(first -> plan));
         }
+        return new Verb.Intent<>(
+                topic.route(),
+                new Send(
+                        topic,
+                        parts(
+                                contents,
+                                i ->
+                                        messages.get(i)
+                                                .partitionOf(contents.get(i), count, nowNanos))));
+    }
 
-        @Override
-        public Finding<Topics> ask(Topics committed, Moment now) {
-            Optional<Topic> found = committed.topics.find(topic);
-            found.ifPresent(one -> count = one.terms().partitions());
-            return Finding.found(found, QueueRejection.TOPIC_NOT_FOUND);
+    /** The batches of the messages; {@code partitionOf} takes the index of one. */
+    List<Send.Part> parts(List<KeyedValue> contents, IntUnaryOperator partitionOf) {
+        Parts parts = new Parts();
+        for (int i = 0; i < contents.size(); i++) {
+            parts.add(i, partitionOf.applyAsInt(i), messages.get(i), contents.get(i));
         }
+        return parts.all();
     }
 
     /** Groups messages into batches, preserving their order within each partition. */
     private static final class Parts {
-        private final int partitions;
-        private final long nowNanos;
         private final List<Part> all = new ArrayList<>();
         private final Map<Integer, Part> newest = new HashMap<>();
 
-        Parts(int partitions, long nowNanos) {
-            this.partitions = partitions;
-            this.nowNanos = nowNanos;
-        }
-
-        void add(int index, NewMessage message, KeyedValue content) {
-            int partition = message.partitionOf(content, partitions, nowNanos);
+        void add(int index, int partition, NewMessage message, KeyedValue content) {
             Part last = newest.get(partition);
             if (last == null || !last.takes(message, content)) {
                 last = new Part(partition, message);
@@ -142,7 +138,7 @@ public record SendRequest(
         }
 
         Send.Part made() {
-            Optional<Id128> id = first.messageId().map(words -> CommandId.of(words).value());
+            Optional<Id128> id = first.id();
             long deliverAtNanos = first.deliverAtNanos().orElse(0L);
             return new Send.Part(
                     partition, id, deliverAtNanos, indexes, BatchWriter.write(contents));

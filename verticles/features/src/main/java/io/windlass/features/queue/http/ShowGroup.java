@@ -3,14 +3,13 @@ package io.windlass.features.queue.http;
 import io.windlass.features.queue.state.Assignment;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.GroupMember;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,15 +34,10 @@ public final class ShowGroup implements Verb.Gathering<Topics> {
     }
 
     @Override
-    public Question<Topics> question(int index) {
-        return (rows, now) -> {
-            if (isSecondRound) {
-                readOffsets(rows);
-            } else {
-                rows.readers.groups.find(id).ifPresent(group -> readMembers(rows, group));
-            }
-            return new Finding.Found<>(Logs.DONE);
-        };
+    public BoundLookup<Topics> question(int index) {
+        return isSecondRound
+                ? new ReadOffsets(id, List.copyOf(owners.keySet())).into(this::add)
+                : new ReadMembers(id).into(found -> found.ifPresent(this::add));
     }
 
     @Override
@@ -62,11 +56,11 @@ public final class ShowGroup implements Verb.Gathering<Topics> {
         return new GroupState(members, List.copyOf(shares.values()), changes);
     }
 
-    private void readMembers(Topics rows, Group group) {
+    private void add(Part part) {
         exists = true;
-        changes.addAll(group.changes());
-        rows.readers.lanesOf(group).forEach(lane -> owners.putIfAbsent(lane, Optional.empty()));
-        for (GroupMember member : rows.readers.members(group).toList()) {
+        changes.addAll(part.changes);
+        part.lanes.forEach(lane -> owners.putIfAbsent(lane, Optional.empty()));
+        for (GroupMember member : part.members) {
             String name = member.id().member();
             members.add(new GroupState.Reader(name, member.client()));
             Assignment.assigned(member.assignment())
@@ -75,17 +69,56 @@ public final class ShowGroup implements Verb.Gathering<Topics> {
         }
     }
 
-    private void readOffsets(Topics rows) {
-        Group group = rows.readers.group(id);
-        owners.forEach(
-                (name, owner) -> {
-                    Optional<TopicPartition> lane = rows.lane(id.tenant(), name);
-                    if (lane.isPresent()) {
-                        long committed = rows.readers.progress(group, lane.get()).committed();
+    private void add(List<Offsets> all) {
+        all.forEach(
+                one ->
                         shares.put(
-                                name,
-                                GroupState.Share.of(name, committed, lane.get().end(), owner));
-                    }
-                });
+                                one.lane,
+                                GroupState.Share.of(
+                                        one.lane, one.committed, one.end, owners.get(one.lane))));
+    }
+
+    private record Part(
+            List<Group.Change> changes,
+            List<Broker.NamedPartition> lanes,
+            List<GroupMember> members) {}
+
+    private record ReadMembers(Group.Id id) implements RowLookup<Topics, Optional<Part>> {
+        @Override
+        public Optional<Part> read(Topics rows, Moment now) {
+            return rows.readers
+                    .groups
+                    .find(id)
+                    .map(
+                            group ->
+                                    new Part(
+                                            group.changes(),
+                                            rows.readers.lanesOf(group),
+                                            rows.readers.members(group).toList()));
+        }
+    }
+
+    private record Offsets(Broker.NamedPartition lane, long committed, long end) {}
+
+    private record ReadOffsets(Group.Id id, List<Broker.NamedPartition> lanes)
+            implements RowLookup<Topics, List<Offsets>> {
+        @Override
+        public List<Offsets> read(Topics rows, Moment now) {
+            Group group = rows.readers.group(id);
+            List<Offsets> all = new ArrayList<>();
+            for (Broker.NamedPartition name : lanes) {
+                rows.lane(id.tenant(), name)
+                        .ifPresent(
+                                lane ->
+                                        all.add(
+                                                new Offsets(
+                                                        name,
+                                                        rows.readers
+                                                                .progress(group, lane)
+                                                                .committed(),
+                                                        lane.end())));
+            }
+            return all;
+        }
     }
 }

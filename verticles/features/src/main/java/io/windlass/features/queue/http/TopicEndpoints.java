@@ -3,9 +3,9 @@ package io.windlass.features.queue.http;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.OPERATE;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
-import static io.windlass.kernel.record.RecordEndpoint.delete;
 import static io.windlass.kernel.record.RecordEndpoint.get;
 
+import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.ListTopics;
@@ -15,6 +15,7 @@ import io.windlass.features.queue.topics.Sent;
 import io.windlass.features.queue.topics.ShowPartitions;
 import io.windlass.features.queue.topics.ShowTopic;
 import io.windlass.features.queue.topics.TopicChange;
+import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
@@ -43,15 +44,17 @@ public final class TopicEndpoints {
                         get(803, ALL_PATH, READ, "Lists the topics"),
                         ListTopics.class,
                         ListTopics.Page.class,
-                        ListTopics::gathering),
-                delete(804, TOPIC, OPERATE, "Deletes a topic with its messages")
-                        .submits(RemoveTopic.class, Topic.class),
-                get(
+                        (list, spread) -> list.gathering()),
+                remove(),
+                Endpoints.gathers(
+                        get(
                                 815,
                                 TOPIC + "/partitions",
                                 READ,
-                                "Lists the start and end offsets of a topic's partitions")
-                        .asks(ShowPartitions.class, ShowPartitions.Told.class),
+                                "Lists the start and end offsets of a topic's partitions"),
+                        ShowPartitions.class,
+                        ShowPartitions.Told.class,
+                        ShowPartitions::gathering),
                 send(),
                 read(unpacker),
                 live(unpacker));
@@ -71,6 +74,22 @@ public final class TopicEndpoints {
                         RecordEndpoint.result(Topic.class),
                         List.of(Success.DONE, Success.CREATED),
                         request -> Read.good(TopicChange.of(form, request).preparation())));
+    }
+
+    private static Endpoint<Topics> remove() {
+        RecordRequest<RemoveTopic> form =
+                RecordRequest.of(RemoveTopic.class, Endpoint.Method.DELETE, TOPIC);
+        return new Endpoint<>(
+                804,
+                Endpoint.Method.DELETE,
+                TOPIC,
+                OPERATE,
+                "Deletes a topic with its messages",
+                form.fields(),
+                Optional.empty(),
+                new Verb.Submit<>(
+                        RecordEndpoint.result(Topic.class),
+                        request -> Read.good(TopicPlans.remove(form.read(request)))));
     }
 
     private static Endpoint<Topics> send() {
@@ -107,7 +126,8 @@ public final class TopicEndpoints {
                             ReadRequest wanted = form.read(request);
                             return Read.good(
                                     new Verb.Inquiry<>(
-                                            wanted.topic().route(),
+                                            SpreadTopics.of(request::shared)
+                                                    .route(wanted.topic(), wanted.partition()),
                                             new ReadPartition(wanted, unpacker)));
                         }));
     }

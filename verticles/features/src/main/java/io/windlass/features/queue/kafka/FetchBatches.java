@@ -9,15 +9,14 @@ import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.QueueLog;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,18 +28,38 @@ import java.util.function.Function;
  * Reads the batches of one log for a fetch. The index chooses them first; then one pass reads them
  * in log order, so that each frame is read once.
  */
-final class FetchBatches implements Question<Topics> {
+final class FetchBatches {
     /** Bounds the time that one fetch takes from the partition's loop and from the log's reader. */
     private static final int BATCHES_MAX = 4_096;
 
     private final int tenant;
     private final List<Broker.Wanted> wanted;
     private final Broker.FetchLimits limits;
-    private final Deque<Broker.Found> found = new ArrayDeque<>();
+    private final Consumer<Part> onFound;
     private final List<Choice> choices = new ArrayList<>();
     private int batches;
     private int bytes;
-    private boolean isWaiting;
+
+    /**
+     * The batches of one log; {@code isShort} if it has some, but fewer bytes than the client waits
+     * for.
+     */
+    private record Part(List<Broker.Found> found, boolean isShort) {}
+
+    private record Fetch(int tenant, List<Broker.Wanted> wanted, Broker.FetchLimits limits)
+            implements Lookup<Topics, Part> {
+        @Override
+        public boolean mayWait() {
+            return limits.waitNanos() > 0;
+        }
+
+        @Override
+        public Finding<Topics> ask(Topics committed, Moment now, Consumer<Part> found) {
+            return Logs.areElsewhere(committed, tenant, wanted.stream().map(Broker.Wanted::lane))
+                    ? new Finding.Found<>(SharedTable.STALE)
+                    : new FetchBatches(this, found).read(committed);
+        }
+    }
 
     /** A batch of the log, and its part of the answer. */
     private record Copy(BatchLocation from, ByteBuffer to) {}
@@ -58,50 +77,43 @@ final class FetchBatches implements Question<Topics> {
         }
     }
 
-    private FetchBatches(int tenant, List<Broker.Wanted> wanted, Broker.FetchLimits limits) {
-        this.tenant = tenant;
-        this.wanted = wanted;
-        this.limits = limits;
+    private FetchBatches(Fetch fetch, Consumer<Part> onFound) {
+        this.tenant = fetch.tenant;
+        this.wanted = fetch.wanted;
+        this.limits = fetch.limits;
+        this.onFound = onFound;
     }
 
-    /** Fetches from the logs of the wanted topics; each gets an equal share of the bytes. */
+    /** Fetches from the logs of the wanted partitions; each gets an equal share of the bytes. */
     static Plan.Step<Topics> fromAll(
             Logs logs,
             List<Broker.Wanted> wanted,
             Broker.FetchLimits limits,
             Consumer<List<Broker.Found>> receiver) {
-        Map<Integer, List<Broker.Wanted>> parts = logs.split(wanted, one -> one.lane().topic());
+        Map<Integer, List<Broker.Wanted>> parts = logs.split(wanted, Broker.Wanted::lane);
         int bytesMax = limits.bytesMax() / Math.max(1, parts.size());
         var share = new Broker.FetchLimits(limits.bytesMin(), bytesMax, limits.waitNanos());
-        Map<Integer, FetchBatches> fetches = new TreeMap<>();
-        parts.forEach(
-                (log, part) -> fetches.put(log, new FetchBatches(logs.tenant(), part, share)));
-        return new Plan.Ask<>(
-                new TreeMap<>(fetches),
-                Plan.ifAccepted(
-                        () -> {
-                            if (fetches.values().stream()
-                                    .anyMatch(one -> one.isWaiting && one.bytes > 0)) {
-                                // The wait ended with fewer bytes than the client wanted.
-                                return fromAll(
-                                        logs,
-                                        wanted,
-                                        new Broker.FetchLimits(0, limits.bytesMax(), 0),
-                                        receiver);
-                            }
-                            List<Broker.Found> all = new ArrayList<>();
-                            for (Broker.Wanted one : wanted) {
-                                all.add(fetches.get(logs.of(one.lane().topic())).found.remove());
-                            }
-                            return Logs.tell(receiver, all);
-                        }));
+        Map<Integer, Fetch> fetches = new TreeMap<>();
+        parts.forEach((log, part) -> fetches.put(log, new Fetch(logs.tenant(), part, share)));
+        return Logs.ask(
+                fetches,
+                results -> {
+                    if (results.values().stream().anyMatch(Part::isShort)) {
+                        return fromAll(
+                                logs,
+                                wanted,
+                                new Broker.FetchLimits(0, limits.bytesMax(), 0),
+                                receiver);
+                    }
+                    Map<Integer, List<Broker.Found>> found = new TreeMap<>();
+                    results.forEach((log, part) -> found.put(log, part.found));
+                    return Logs.tell(
+                            receiver,
+                            Logs.merge(found, wanted.stream().map(one -> logs.of(one.lane()))));
+                });
     }
 
-    @Override
-    public Finding<Topics> ask(Topics committed, Moment now) {
-        choices.clear();
-        batches = 0;
-        bytes = 0;
+    private Finding<Topics> read(Topics committed) {
         int room = BATCHES_MAX;
         for (Broker.Wanted one : wanted) {
             Choice choice = choice(committed, one, room);
@@ -109,7 +121,7 @@ final class FetchBatches implements Question<Topics> {
             room -= choice.index.map(LaneIndex::batches).orElse(0);
         }
         List<LaneIndex> indexes = choices.stream().flatMap(one -> one.index.stream()).toList();
-        isWaiting = false;
+
         if (indexes.stream().anyMatch(LaneIndex::isStored)) {
             return QueueLog.trace(
                     log -> {
@@ -118,15 +130,17 @@ final class FetchBatches implements Question<Topics> {
                     });
         }
         choices.forEach(choice -> choose(choice, QueueLog.NO_NODES));
-        isWaiting =
+        boolean isWaiting =
                 limits.waitNanos() > 0
                         && bytes < limits.bytesMin()
                         && choices.stream().allMatch(one -> one.refusal.isEmpty() && !one.hasMore);
         if (!isWaiting && batches > 0) {
             return QueueLog.trace(this::copy);
         }
-        found.clear();
-        choices.forEach(choice -> found.add(found(choice, Broker.NOTHING)));
+        onFound.accept(
+                new Part(
+                        choices.stream().map(choice -> found(choice, Broker.NOTHING)).toList(),
+                        bytes > 0));
         List<TopicPartition.Id> lanes = indexes.stream().map(index -> index.lane().id()).toList();
         return isWaiting
                 ? new Finding.Awaited<>(committed.arrivals.in(lanes), limits.waitNanos(), Logs.DONE)
@@ -181,7 +195,7 @@ final class FetchBatches implements Question<Topics> {
 
     private Function<Topics, Finding<Topics>> copy(QueueLog log) {
         List<Copy> copies = new ArrayList<>();
-        found.clear();
+        List<Broker.Found> found = new ArrayList<>();
         for (Choice choice : choices) {
             ByteBuffer all =
                     ByteBuffer.allocate(
@@ -195,7 +209,7 @@ final class FetchBatches implements Question<Topics> {
         }
         copies.sort(Comparator.comparingLong(copy -> copy.from.sequence()));
         copies.forEach(copy -> log.batch(copy.from).copyTo(copy.to, copy.from.offset()));
-        return rows -> new Finding.Found<>(Logs.DONE);
+        return rows -> Lookup.done(onFound, new Part(found, false));
     }
 
     private static Broker.Found found(Choice choice, ByteBuffer batches) {

@@ -9,13 +9,11 @@ import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.QueueLog;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,55 +22,46 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Finds offsets by time in the topics of one log. */
-final class FindOffsets implements Question<Topics> {
-    private final int tenant;
-    private final List<Broker.TimedOffset> wanted;
-    private final Deque<Broker.TimedOffset> found = new ArrayDeque<>();
-
-    private FindOffsets(int tenant, List<Broker.TimedOffset> wanted) {
-        this.tenant = tenant;
-        this.wanted = wanted;
-    }
-
-    /** Asks the logs of the wanted topics; the results have the order of {@code wanted}. */
+record FindOffsets(int tenant, List<Broker.TimedOffset> wanted)
+        implements Lookup<Topics, List<Broker.TimedOffset>> {
+    /** Asks the logs of the wanted partitions; the results have the order of {@code wanted}. */
     static Plan.Step<Topics> inAll(
             Logs logs,
             List<Broker.TimedOffset> wanted,
             Consumer<List<Broker.TimedOffset>> receiver) {
         Map<Integer, FindOffsets> questions = new TreeMap<>();
-        logs.split(wanted, one -> one.lane().topic())
+        logs.split(wanted, Broker.TimedOffset::lane)
                 .forEach((log, part) -> questions.put(log, new FindOffsets(logs.tenant(), part)));
-        return new Plan.Ask<>(
-                new TreeMap<>(questions),
-                Plan.ifAccepted(
-                        () -> {
-                            List<Broker.TimedOffset> all = new ArrayList<>();
-                            for (Broker.TimedOffset one : wanted) {
-                                all.add(questions.get(logs.of(one.lane().topic())).found.remove());
-                            }
-                            return Logs.tell(receiver, all);
-                        }));
+        return Logs.ask(
+                questions,
+                found ->
+                        Logs.tell(
+                                receiver,
+                                Logs.merge(
+                                        found, wanted.stream().map(one -> logs.of(one.lane())))));
     }
 
     @Override
-    public Finding<Topics> ask(Topics committed, Moment now) {
-        found.clear();
+    public Finding<Topics> ask(
+            Topics committed, Moment now, Consumer<List<Broker.TimedOffset>> found) {
+        if (Logs.areElsewhere(committed, tenant, wanted.stream().map(Broker.TimedOffset::lane))) {
+            return new Finding.Found<>(SharedTable.STALE);
+        }
         List<Function<IndexNode.Reader, Broker.TimedOffset>> searches =
                 wanted.stream().map(one -> search(committed, one)).toList();
         if (wanted.stream().allMatch(one -> one.timeMillis() < 0)) {
-            return run(searches, QueueLog.NO_NODES);
+            return Lookup.done(found, run(searches, QueueLog.NO_NODES));
         }
         return QueueLog.trace(
                 log -> {
-                    Finding<Topics> done = run(searches, log);
-                    return rows -> done;
+                    List<Broker.TimedOffset> all = run(searches, log);
+                    return rows -> Lookup.done(found, all);
                 });
     }
 
-    private Finding<Topics> run(
+    private static List<Broker.TimedOffset> run(
             List<Function<IndexNode.Reader, Broker.TimedOffset>> searches, IndexNode.Reader nodes) {
-        searches.forEach(search -> found.add(search.apply(nodes)));
-        return new Finding.Found<>(Logs.DONE);
+        return searches.stream().map(search -> search.apply(nodes)).toList();
     }
 
     private Function<IndexNode.Reader, Broker.TimedOffset> search(

@@ -6,49 +6,60 @@ import io.windlass.features.queue.batch.RecordBatchReader;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.AllTopics;
+import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.features.queue.topics.NumberProducer;
 import io.windlass.features.queue.topics.PutTopic;
 import io.windlass.features.queue.topics.RemoveTopic;
 import io.windlass.features.queue.topics.Send;
+import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Topics as Kafka's clients see them. */
 public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
 
     private final Unpacker unpacker;
 
-    public KafkaBroker(Unpacker unpacker) {
+    public KafkaBroker(Unpacker unpacker, SharedTable.Source tables) {
+        super(tables);
         this.unpacker = unpacker;
     }
 
     @Override
     public Plan<Topics> topics(
             int tenant, List<String> names, Consumer<List<TopicTerms>> receiver) {
-        Function<List<List<Topic>>, Plan.Step<Topics>> tell =
-                found ->
-                        Logs.tell(
-                                receiver,
-                                found.stream()
-                                        .flatMap(List::stream)
-                                        .map(KafkaBroker::terms)
-                                        .toList());
+        Function<Stream<Topic>, Plan.Step<Topics>> tell =
+                found -> Logs.tell(receiver, found.map(KafkaBroker::terms).toList());
         if (names.isEmpty()) {
-            return count -> new Logs(tenant, count).readAll(rows -> rows.topics(tenant), tell);
+            return count ->
+                    new Logs(tenant, count)
+                            .readAll(
+                                    new AllTopics(tenant),
+                                    found -> tell.apply(found.stream().flatMap(List::stream)));
         }
-        BiFunction<Topics, String, List<Topic>> find =
-                (rows, name) -> rows.topics.find(new Topic.Id(tenant, name)).stream().toList();
-        return count -> new Logs(tenant, count).lookUp(names, name -> name, find, tell);
+        return count ->
+                new Logs(tenant, count)
+                        .lookUp(
+                                names,
+                                name -> name,
+                                name -> new FindTopic(new Topic.Id(tenant, name)),
+                                found ->
+                                        tell.apply(
+                                                found.stream()
+                                                        .flatMap(Optional::stream)
+                                                        .map(FindTopic.Found::topic)));
     }
 
     private static TopicTerms terms(Topic topic) {
@@ -70,15 +81,13 @@ public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
         Topic.Retention retention =
                 Topic.Retention.of(
                         retentionMillis.orElse(Topic.Retention.USUAL.millis()), retentionBytes);
-        return new Verb.Intent<>(
-                route(tenant, topic),
+        return TopicPlans.put(
                 new PutTopic(new Topic.Id(tenant, topic), partitions, retention, Optional.empty()));
     }
 
     @Override
     public Verb.Intent<Topics> removeTopic(int tenant, String topic) {
-        return new Verb.Intent<>(
-                route(tenant, topic), new RemoveTopic(new Topic.Id(tenant, topic)));
+        return TopicPlans.remove(new RemoveTopic(new Topic.Id(tenant, topic)));
     }
 
     @Override
@@ -105,19 +114,20 @@ public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
         }
         Send.Part part = new Send.Part(lane.partition(), Optional.empty(), 0, List.of(), sent);
         Topic.Id topic = new Topic.Id(tenant, lane.topic());
-        return Read.good(new Verb.Intent<>(topic.route(), new Send(topic, List.of(part))));
+        return Read.good(new Verb.Intent<>(route(tenant, lane), new Send(topic, List.of(part))));
     }
 
     @Override
     public Plan<Topics> fetch(
             int tenant, List<Wanted> wanted, FetchLimits limits, Consumer<List<Found>> receiver) {
-        return count -> FetchBatches.fromAll(new Logs(tenant, count), wanted, limits, receiver);
+        return count ->
+                FetchBatches.fromAll(new Logs(tenant, count, spread()), wanted, limits, receiver);
     }
 
     @Override
     public Plan<Topics> offsets(
             int tenant, List<TimedOffset> wanted, Consumer<List<TimedOffset>> receiver) {
-        return count -> FindOffsets.inAll(new Logs(tenant, count), wanted, receiver);
+        return count -> FindOffsets.inAll(new Logs(tenant, count, spread()), wanted, receiver);
     }
 
     @Override
@@ -129,5 +139,10 @@ public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
     @Override
     public Route route(int tenant, String name) {
         return Route.of(tenant, name);
+    }
+
+    @Override
+    public Route route(int tenant, NamedPartition lane) {
+        return spread().route(new Topic.Id(tenant, lane.topic()), lane.partition());
     }
 }

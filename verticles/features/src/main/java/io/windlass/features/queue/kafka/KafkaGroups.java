@@ -13,26 +13,38 @@ import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.ReaderGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /** Consumer groups as Kafka's clients see them. */
 public abstract class KafkaGroups implements ReaderGroups<Topics> {
-    private static final Answer DONE = Answer.done(out -> {});
+
     private static final long NANOS_PER_MILLI = 1_000_000;
+
+    private final SharedTable.Source tables;
+
+    KafkaGroups(SharedTable.Source tables) {
+        this.tables = tables;
+    }
+
+    final SpreadTopics spread() {
+        return SpreadTopics.of(tables);
+    }
 
     @Override
     public Verb.Intent<Topics> join(Joining joining) {
@@ -59,47 +71,46 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
     @Override
     public Verb.Inquiry<Topics> joined(
             MemberId member, long waitNanos, Consumer<GroupState> receiver) {
-        // If another rebalance has started meanwhile, reply with the completed generation anyway:
-        // the member cannot learn that it must rejoin while it is still waiting.
-        return awaiting(
-                member,
-                (group, own) -> own.generation() <= group.state().generation(),
-                waitNanos,
-                receiver);
+        return new Verb.Inquiry<>(
+                coordinator(member.group()), new Await(member, true, waitNanos).into(receiver));
     }
 
     @Override
     public Verb.Inquiry<Topics> assigned(
             MemberId member, long waitNanos, Consumer<GroupState> receiver) {
-        return awaiting(
-                member,
-                (group, own) -> group.state().phase() != Group.Phase.SYNCING,
-                waitNanos,
-                receiver);
+        return new Verb.Inquiry<>(
+                coordinator(member.group()), new Await(member, false, waitNanos).into(receiver));
     }
 
-    /** Waits up to {@code waitNanos} until {@code isReady} holds for the group and the member. */
-    private static Verb.Inquiry<Topics> awaiting(
-            MemberId member,
-            BiPredicate<Group, GroupMember> isReady,
-            long waitNanos,
-            Consumer<GroupState> receiver) {
-        Question<Topics> question =
-                (committed, now) -> {
-                    Group group = committed.readers.group(id(member.group()));
-                    Optional<GroupMember> own = committed.readers.member(group, member.id());
-                    if (own.isEmpty()) {
-                        return new Finding.Found<>(Answer.rejected(QueueRejection.MEMBER_UNKNOWN));
-                    }
-                    receiver.accept(state(committed.readers, group));
-                    return isReady.test(group, own.get())
-                            ? new Finding.Found<>(DONE)
-                            : new Finding.Awaited<>(
-                                    committed.readers.arrivals.in(List.of(group.number())),
-                                    waitNanos,
-                                    Answer.rejected(QueueRejection.GROUP_REBALANCING));
-                };
-        return new Verb.Inquiry<>(coordinator(member.group()), question);
+    /** Waits up to {@code waitNanos} for the end of the join phase, or else for the assignment. */
+    private record Await(MemberId member, boolean isJoining, long waitNanos)
+            implements Lookup<Topics, GroupState> {
+        @Override
+        public boolean mayWait() {
+            return true;
+        }
+
+        @Override
+        public Finding<Topics> ask(Topics committed, Moment now, Consumer<GroupState> found) {
+            Group group = committed.readers.group(id(member.group()));
+            Optional<GroupMember> own = committed.readers.member(group, member.id());
+            if (own.isEmpty()) {
+                return new Finding.Found<>(Answer.rejected(QueueRejection.MEMBER_UNKNOWN));
+            }
+            found.accept(state(committed.readers, group));
+            // If another rebalance has started meanwhile, reply with the completed generation
+            // anyway: the member cannot learn that it must rejoin while it is still waiting.
+            boolean isReady =
+                    isJoining
+                            ? own.get().generation() <= group.state().generation()
+                            : group.state().phase() != Group.Phase.SYNCING;
+            return isReady
+                    ? Lookup.done()
+                    : new Finding.Awaited<>(
+                            committed.readers.arrivals.in(List.of(group.number())),
+                            waitNanos,
+                            Answer.rejected(QueueRejection.GROUP_REBALANCING));
+        }
     }
 
     private static GroupState state(ConsumerGroups readers, Group group) {
@@ -166,24 +177,25 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
         return GroupPlans.commit(
                 member.generation() < 0
                         ? SetOffsets.byOutsider(group, all)
-                        : new SetOffsets(group, member.id(), member.generation(), all));
+                        : new SetOffsets(group, member.id(), member.generation(), all),
+                spread());
     }
 
     @Override
     public Plan<Topics> committed(
             GroupId group, List<Broker.NamedPartition> lanes, Consumer<List<Committed>> receiver) {
         return count -> {
-            Logs logs = new Logs(group.tenant(), count);
+            Logs logs = new Logs(group.tenant(), count, spread());
             if (lanes.isEmpty()) {
                 return logs.readAll(
-                        rows -> rows.readers.committed(id(group)),
+                        new GroupPlans.AllCommitted(id(group)),
                         found ->
                                 Logs.tell(receiver, found.stream().flatMap(List::stream).toList()));
             }
-            return logs.lookUp(
+            return logs.lookUpLanes(
                     lanes,
-                    Broker.NamedPartition::topic,
-                    (rows, lane) -> rows.readers.committed(id(group), lane),
+                    lane -> lane,
+                    lane -> new FindCommitted(id(group), lane),
                     found -> Logs.tell(receiver, found));
         };
     }
@@ -194,36 +206,48 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
         if (names.isEmpty()) {
             return count -> allGroups(new Logs(tenant, count), receiver);
         }
-        BiFunction<Topics, String, Optional<GroupState>> find =
-                (rows, name) ->
-                        rows.readers
-                                .groups
-                                .find(new Group.Id(tenant, name))
-                                .map(group -> state(rows.readers, group));
+
         return count ->
                 new Logs(tenant, count)
                         .lookUp(
                                 names,
                                 name -> name,
-                                find,
+                                name -> new FindGroup(new Group.Id(tenant, name)),
                                 found ->
                                         Logs.tell(
                                                 receiver,
                                                 found.stream().flatMap(Optional::stream).toList()));
     }
 
+    private record FindCommitted(Group.Id group, Broker.NamedPartition lane)
+            implements RowLookup<Topics, Committed> {
+        @Override
+        public Committed read(Topics rows, Moment now) {
+            return rows.readers.committed(group, lane);
+        }
+    }
+
+    private record FindGroup(Group.Id id) implements RowLookup<Topics, Optional<GroupState>> {
+        @Override
+        public Optional<GroupState> read(Topics rows, Moment now) {
+            return rows.readers.groups.find(id).map(group -> state(rows.readers, group));
+        }
+    }
+
+    private record AllGroups(int tenant) implements RowLookup<Topics, List<GroupState>> {
+        @Override
+        public List<GroupState> read(Topics rows, Moment now) {
+            return rows.readers.byNumber.between(0, Integer.MAX_VALUE, Integer.MAX_VALUE).stream()
+                    .filter(group -> group.id().tenant() == tenant)
+                    .map(group -> state(rows.readers, group))
+                    .toList();
+        }
+    }
+
     /** A log also has rows of groups that only read its topics; those are left out. */
     private static Plan.Step<Topics> allGroups(Logs logs, Consumer<List<GroupState>> receiver) {
         return logs.readAll(
-                rows ->
-                        rows
-                                .readers
-                                .byNumber
-                                .between(0, Integer.MAX_VALUE, Integer.MAX_VALUE)
-                                .stream()
-                                .filter(group -> group.id().tenant() == logs.tenant())
-                                .map(group -> state(rows.readers, group))
-                                .toList(),
+                new AllGroups(logs.tenant()),
                 found -> {
                     List<GroupState> all = new ArrayList<>();
                     for (int log = 0; log < found.size(); log++) {

@@ -21,4 +21,25 @@ public record Counter(int kind, long value) {
 
     /** Changes of topics and of their partitions. */
     static final int CHANGES = 4;
+
+    /** The number of logs, once this log is the home of a spread topic. */
+    static final int LOGS = 6;
+
+    /** The index of this log, likewise. */
+    static final int LOG_INDEX = 7;
+
+    /** The entries of {@link Spreads.Change}. */
+    static final int SPREAD_CHANGES = 8;
+
+    /** The last of these that every log has copied. */
+    static final int SPREAD_CHANGES_COPIED = 9;
+
+    /** Spread topics that came or went in this log. */
+    static final int SPREAD_NAMES = 10;
+
+    /** Plus the index of a log: the last change that this log has copied from it. */
+    static final int COPIED_FROM = 1 << 16;
+
+    /** Plus the index of a log: the last change of this log that it has copied. */
+    static final int COPIED_TO = 2 << 16;
 }

@@ -3,41 +3,59 @@ package io.windlass.features.queue.state;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The partitions of the group {@code queue}, called logs here because topics have partitions too.
  *
- * <p>The name of a topic chooses the log with its messages, its dead letters and the progress of
+ * <p>The name of a topic chooses its home. That log has its partitions, unless they are {@link
+ * Spreads spread}. The log of a partition has its messages, its dead letters and the progress of
  * all groups in it. The name of a consumer group chooses its coordinator, the log with its members.
  *
  * @param count the number of logs
  */
-public record Logs(int tenant, int count) {
+public record Logs(int tenant, int count, SpreadTopics spread) {
+    /** The logs of a tenant that has no spread topic, or where that does not matter. */
+    public Logs(int tenant, int count) {
+        this(tenant, count, SpreadTopics.NONE);
+    }
+
     /** A success without members. */
     public static final Answer DONE = Answer.done(out -> {});
 
-    /** The index of the log of a topic, or of the coordinator of a group. */
+    /** The index of the home of a topic, or of the coordinator of a group. */
     public int of(String name) {
         return Route.of(tenant, name).partition(count).orElseThrow();
     }
 
-    /** Items by the log of their names, in their order. */
-    public <T> Map<Integer, List<T>> split(Collection<T> items, Function<T, String> name) {
+    /** The index of the log of a partition. */
+    public int of(Broker.NamedPartition lane) {
+        return spread.route(new Topic.Id(tenant, lane.topic()), lane.partition())
+                .partition(count)
+                .orElseThrow();
+    }
+
+    /** Items by the log of their partitions, in their order. */
+    public <T> Map<Integer, List<T>> split(List<T> items, Function<T, Broker.NamedPartition> lane) {
         Map<Integer, List<T>> parts = new TreeMap<>();
         for (T item : items) {
-            parts.computeIfAbsent(of(name.apply(item)), none -> new ArrayList<>()).add(item);
+            parts.computeIfAbsent(of(lane.apply(item)), none -> new ArrayList<>()).add(item);
         }
         return parts;
     }
@@ -46,38 +64,123 @@ public record Logs(int tenant, int count) {
     public <T, R> Plan.Step<Topics> lookUp(
             List<T> items,
             Function<T, String> name,
-            BiFunction<Topics, T, R> reader,
+            Function<T, RowLookup<Topics, R>> reader,
             Function<List<R>, Plan.Step<Topics>> then) {
-        List<R> results = new ArrayList<>(Collections.nCopies(items.size(), null));
-        List<Integer> indexes = IntStream.range(0, items.size()).boxed().toList();
-        Map<Integer, Question<Topics>> questions = new TreeMap<>();
-        for (var part : split(indexes, i -> name.apply(items.get(i))).entrySet()) {
-            questions.put(
-                    part.getKey(),
-                    (rows, now) -> {
-                        part.getValue()
-                                .forEach(i -> results.set(i, reader.apply(rows, items.get(i))));
-                        return new Finding.Found<>(DONE);
-                    });
-        }
-        return new Plan.Ask<>(questions, Plan.ifAccepted(() -> then.apply(results)));
+        return readEach(
+                items.stream()
+                        .map(
+                                item ->
+                                        new Placed<>(
+                                                of(name.apply(item)),
+                                                Optional.empty(),
+                                                reader.apply(item)))
+                        .toList(),
+                then);
+    }
+
+    /** Looks each item up in the log of its partition; the results have the order of the items. */
+    public <T, R> Plan.Step<Topics> lookUpLanes(
+            List<T> items,
+            Function<T, Broker.NamedPartition> lane,
+            Function<T, RowLookup<Topics, R>> reader,
+            Function<List<R>, Plan.Step<Topics>> then) {
+        return readEach(
+                items.stream()
+                        .map(
+                                item ->
+                                        new Placed<>(
+                                                of(lane.apply(item)),
+                                                Optional.of(lane.apply(item)),
+                                                reader.apply(item)))
+                        .toList(),
+                then);
     }
 
     /** Reads all logs; the results have the order of the logs. */
     public <R> Plan.Step<Topics> readAll(
-            Function<Topics, R> reader, Function<List<R>, Plan.Step<Topics>> then) {
-        List<R> results = new ArrayList<>(Collections.nCopies(count, null));
-        Map<Integer, Question<Topics>> questions = new TreeMap<>();
-        for (int i = 0; i < count; i++) {
-            int log = i;
-            questions.put(
-                    log,
-                    (rows, now) -> {
-                        results.set(log, reader.apply(rows));
-                        return new Finding.Found<>(DONE);
-                    });
+            RowLookup<Topics, R> reader, Function<List<R>, Plan.Step<Topics>> then) {
+        return readEach(
+                IntStream.range(0, count)
+                        .mapToObj(log -> new Placed<>(log, Optional.empty(), reader))
+                        .toList(),
+                then);
+    }
+
+    private record Placed<R>(
+            int log, Optional<Broker.NamedPartition> lane, RowLookup<Topics, R> reader) {}
+
+    private record ReadEach<R>(int tenant, List<Placed<R>> all) implements Lookup<Topics, List<R>> {
+        @Override
+        public void need(Topics rows) {
+            all.forEach(one -> one.reader.need(rows));
         }
-        return new Plan.Ask<>(questions, Plan.ifAccepted(() -> then.apply(results)));
+
+        @Override
+        public Finding<Topics> ask(Topics rows, Moment now, Consumer<List<R>> found) {
+            return areElsewhere(rows, tenant, all.stream().flatMap(one -> one.lane.stream()))
+                    ? new Finding.Found<>(SharedTable.STALE)
+                    : Lookup.done(
+                            found, all.stream().map(one -> one.reader.read(rows, now)).toList());
+        }
+    }
+
+    /**
+     * Whether an edge has asked this log for partitions of another, and must be told that it is
+     * behind.
+     */
+    public static boolean areElsewhere(
+            Topics rows, int tenant, Stream<Broker.NamedPartition> lanes) {
+        return lanes.anyMatch(lane -> rows.spreads.isElsewhere(tenant, lane));
+    }
+
+    private <R> Plan.Step<Topics> readEach(
+            List<Placed<R>> all, Function<List<R>, Plan.Step<Topics>> then) {
+        Map<Integer, List<Placed<R>>> parts = new TreeMap<>();
+        all.forEach(one -> parts.computeIfAbsent(one.log, none -> new ArrayList<>()).add(one));
+        Map<Integer, Lookup<Topics, List<R>>> lookups = new TreeMap<>();
+        parts.forEach((log, part) -> lookups.put(log, new ReadEach<>(tenant, part)));
+        return ask(lookups, found -> then.apply(merge(found, all.stream().map(Placed::log))));
+    }
+
+    /**
+     * Asks some logs at once, and goes on with the results of those that have one. A refusal ends
+     * the plan.
+     */
+    public static <R> Plan.Step<Topics> ask(
+            Map<Integer, ? extends Lookup<Topics, R>> lookups,
+            Function<Map<Integer, R>, Plan.Step<Topics>> then) {
+        // Each log has its own slot, because they answer on different threads.
+        Map<Integer, List<R>> slots = new TreeMap<>();
+        Map<Integer, BoundLookup<Topics>> questions = new TreeMap<>();
+        lookups.forEach(
+                (log, lookup) -> {
+                    List<R> slot = new ArrayList<>();
+                    slots.put(log, slot);
+                    questions.put(
+                            log,
+                            lookup.into(
+                                    result -> {
+                                        slot.clear();
+                                        slot.add(result);
+                                    }));
+                });
+        return new Plan.Ask<>(
+                questions,
+                Plan.ifAccepted(
+                        () -> {
+                            Map<Integer, R> results = new TreeMap<>();
+                            slots.forEach(
+                                    (log, slot) ->
+                                            slot.forEach(result -> results.put(log, result)));
+                            return then.apply(results);
+                        }));
+    }
+
+    /** Undoes a split: takes the next result of each log in {@code order}. */
+    public static <R> List<R> merge(Map<Integer, List<R>> results, Stream<Integer> order) {
+        Map<Integer, Iterator<R>> rest = new TreeMap<>();
+        results.forEach((log, part) -> rest.put(log, part.iterator()));
+        return order.map(log -> rest.get(log).next()).toList();
     }
 
     /** Submits a command to each of some logs, in the map's order. A refusal ends the plan. */

@@ -1,5 +1,6 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.kernel.spi.queue.Broker;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,5 +39,9 @@ public record Receipt(String topic, int partition, long offset, int delivery) {
                                         group.id(),
                                         new TopicPartition.Id(found.number(), partition)))
                 .flatMap(state.readers.progress::find);
+    }
+
+    public Broker.NamedPartition lane() {
+        return new Broker.NamedPartition(topic, partition);
     }
 }

@@ -26,8 +26,10 @@ public final class Topics {
                                     DeadLetter.ROWS),
                             Stream.concat(
                                     ConsumerGroups.TABLES.stream(),
-                                    Stream.<RowType<?>>of(
-                                            StoredIndex.ROWS, IdWindow.ROWS, UsedId.ROWS)))
+                                    Stream.concat(
+                                            Stream.<RowType<?>>of(
+                                                    StoredIndex.ROWS, IdWindow.ROWS, UsedId.ROWS),
+                                            Spreads.TABLES.stream())))
                     .toList();
 
     private static final int TRIMMED_MAX = 4_096;
@@ -48,6 +50,7 @@ public final class Topics {
     public final DeadLetters deadLetters;
     public final Indexes indexes;
     public final MessageIds messageIds;
+    public final Spreads spreads;
     public final OrphanSearch orphans = new OrphanSearch(this);
 
     private final Records<Integer, Counter> counters;
@@ -64,6 +67,7 @@ public final class Topics {
         this.indexes = new Indexes(source, lanes, delayed);
         this.pages = indexes.pages;
         this.messageIds = new MessageIds(source, this);
+        this.spreads = new Spreads(source, this);
         this.producers = Producer.ROWS.in(source);
         this.producersByUse = producers.sortedBy(Producer::usedAtNanos);
         this.byNumber = topics.sortedBy(Topic::number);
@@ -107,12 +111,14 @@ public final class Topics {
         lanes(topic).forEach(lane -> lanes.put(lane.with(keeping, indexes.oldest(lane))));
         topics.put(topic);
         messageIds.changed(topic);
+        spreads.changed(topic, Optional.of(topic.terms()));
     }
 
     /** Removes a topic; its messages are trimmed incrementally. */
     public void remove(Topic topic) {
         topics.remove(topic.id());
         messageIds.removed(topic);
+        spreads.changed(topic, Optional.empty());
         used(Counter.CHANGES, next(Counter.CHANGES));
         for (TopicPartition lane : lanes(topic).toList()) {
             if (lane.isEmpty()) {
@@ -127,10 +133,10 @@ public final class Topics {
         }
     }
 
-    /** The committed topics of a tenant. */
+    /** The committed topics of a tenant whose home this log is. */
     public List<Topic> topics(int tenant) {
         return byNumber.between(0, Integer.MAX_VALUE, Integer.MAX_VALUE).stream()
-                .filter(topic -> topic.id().tenant() == tenant)
+                .filter(topic -> topic.id().tenant() == tenant && spreads.isHome(topic))
                 .toList();
     }
 
@@ -152,14 +158,23 @@ public final class Topics {
                 .orElseGet(() -> TopicPartition.empty(topic, partition));
     }
 
-    /** A partition by the name of its topic. */
+    /** A partition of this log by the name of its topic. */
     public Optional<TopicPartition> lane(int tenant, Broker.NamedPartition named) {
         return topics.find(new Topic.Id(tenant, named.topic()))
                 .filter(
                         topic ->
                                 named.partition() >= 0
                                         && named.partition() < topic.terms().partitions())
+                .filter(topic -> spreads.isHere(topic, named.partition()))
                 .map(topic -> lane(topic, named.partition()));
+    }
+
+    /** The partitions of a topic that this log has. */
+    public List<TopicPartition> lanesHere(Topic topic) {
+        return IntStream.range(0, topic.terms().partitions())
+                .filter(partition -> spreads.isHere(topic, partition))
+                .mapToObj(partition -> lane(topic, partition))
+                .toList();
     }
 
     public Optional<TopicPartition> lane(TopicPartition.Id id) {

@@ -4,6 +4,7 @@ import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
@@ -41,7 +42,17 @@ public record ListTopics(
 
     public Verb.Gathering<Topics> gathering() {
         List<Topic> found = new ArrayList<>();
-        return new EachLog(rows -> found.addAll(rows.topics(tenant)), () -> page(found));
+        return new Verb.Gathering<>() {
+            @Override
+            public BoundLookup<Topics> question(int index) {
+                return new AllTopics(tenant).into(found::addAll);
+            }
+
+            @Override
+            public Optional<Answer> answer() {
+                return Optional.of(page(found));
+            }
+        };
     }
 
     /** The requested page of all topics. */

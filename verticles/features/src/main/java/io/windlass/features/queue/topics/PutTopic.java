@@ -6,6 +6,7 @@ import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.Moment;
@@ -34,6 +35,12 @@ public record PutTopic(
                         max = Topic.DELIVERIES_MAX)
                 Optional<Integer> maxDeliveries)
         implements QueueCommand {
+    /** The answer while too many changes of spread topics wait for another log. */
+    static final Unavailable LOG_BEHIND =
+            new Unavailable(
+                    Unavailable.Reason.OVERLOADED,
+                    "a log of the queue has not taken the last changes of topics: try again later");
+
     @Override
     public boolean isOpening() {
         return true;
@@ -53,17 +60,26 @@ public record PutTopic(
         if (wanted < least) {
             return Outcome.answered(cannotShrink(least));
         }
-        int deliveries =
-                maxDeliveries.orElseGet(
-                        () ->
-                                before.map(topic -> topic.terms().maxDeliveries())
-                                        .orElse(Topic.Terms.USUAL_DELIVERIES));
-        Topic.Terms terms = new Topic.Terms(wanted, retention, deliveries);
+        Topic.Terms terms = terms(before);
         if (before.isPresent() && before.get().terms().equals(terms)) {
             return Outcome.answered(Answer.done(before.get()));
         }
+        if (before.filter(state.spreads::has).isPresent() && state.spreads.isFull()) {
+            return Outcome.answered(LOG_BEHIND);
+        }
         int number = before.map(Topic::number).orElseGet(() -> state.next(Counter.TOPICS));
         return Outcome.logged(new TopicPut(this, number, terms, before.isEmpty()));
+    }
+
+    /** The settings that result for a topic; {@code before} is empty for a new one. */
+    Topic.Terms terms(Optional<Topic> before) {
+        Optional<Topic.Terms> old = before.map(Topic::terms);
+        return new Topic.Terms(
+                partitions.or(() -> old.map(Topic.Terms::partitions)).orElse(1),
+                retention,
+                maxDeliveries
+                        .or(() -> old.map(Topic.Terms::maxDeliveries))
+                        .orElse(Topic.Terms.USUAL_DELIVERIES));
     }
 
     public static Answer cannotShrink(int partitions) {

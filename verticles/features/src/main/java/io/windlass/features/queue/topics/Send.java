@@ -8,6 +8,8 @@ import io.windlass.features.queue.state.SentId;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -62,10 +64,10 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         }
         int partitions = found.get().terms().partitions();
         if (parts.stream().anyMatch(part -> part.partition >= partitions)) {
-            return Outcome.answered(
-                    Answer.rejected(
-                            QueueRejection.PARTITION_NOT_FOUND,
-                            out -> out.number("partitions", partitions)));
+            return Outcome.answered(noPartition(partitions));
+        }
+        if (parts.stream().anyMatch(part -> !state.spreads.isHere(found.get(), part.partition))) {
+            return Outcome.answered(SharedTable.STALE);
         }
         Optional<QueueRejection> refusal = producerRefusal(state, found.get());
         if (refusal.isPresent()) {
@@ -76,6 +78,12 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         return puts.stream().anyMatch(Sent.Put::isNew)
                 ? logged(sent, state, found.get(), moment)
                 : Outcome.answered(sent.answer(state, moment));
+    }
+
+    /** The refusal of a message for a partition that a topic with {@code partitions} lacks. */
+    public static Answer noPartition(int partitions) {
+        return Answer.rejected(
+                QueueRejection.PARTITION_NOT_FOUND, out -> out.number("partitions", partitions));
     }
 
     /** Begins a generation of ids first, if need be. During an upgrade a topic goes without one. */
@@ -96,6 +104,47 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         return state.producer(found, first.partition, first.batch)
                 .filter(known -> known.find(first.batch).isEmpty())
                 .flatMap(known -> known.refusal(first.batch));
+    }
+
+    /** The message that a log has stored under an id. */
+    private static Optional<Sent.Put> firstUse(Topics state, Topic topic, Id128 id, long nowNanos) {
+        return state.sentIds
+                .find(new SentId.Id(topic.number(), id))
+                .map(used -> new Sent.Put(used.partition(), used.offset(), false))
+                .or(
+                        () ->
+                                state.messageIds
+                                        .window(topic)
+                                        .flatMap(
+                                                window ->
+                                                        state.messageIds.find(
+                                                                topic, window, id, nowNanos))
+                                        .map(
+                                                used ->
+                                                        new Sent.Put(
+                                                                used.partition(),
+                                                                used.offset(),
+                                                                false)));
+    }
+
+    /** Finds the partitions in which a log has messages with these ids. */
+    public record FindIds(Topic.Id topic, List<Id128> ids, long nowNanos)
+            implements RowLookup<Topics, Map<Id128, Integer>> {
+        @Override
+        public void need(Topics state) {
+            state.topics.find(topic).ifPresent(found -> state.messageIds.need(found, ids));
+        }
+
+        @Override
+        public Map<Id128, Integer> read(Topics state, Moment now) {
+            Map<Id128, Integer> partitions = new HashMap<>();
+            Optional<Topic> found = state.topics.find(topic);
+            for (Id128 id : ids) {
+                found.flatMap(one -> firstUse(state, one, id, nowNanos))
+                        .ifPresent(put -> partitions.put(id, put.partition()));
+            }
+            return partitions;
+        }
     }
 
     /** Assigns offsets, taking earlier parts of the same command into account. */
@@ -137,24 +186,7 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
 
         private Optional<Sent.Put> first(Id128 id) {
             return Optional.ofNullable(ids.get(id))
-                    .or(
-                            () ->
-                                    state.sentIds
-                                            .find(new SentId.Id(topic.number(), id))
-                                            .map(
-                                                    used ->
-                                                            new Sent.Put(
-                                                                    used.partition(),
-                                                                    used.offset(),
-                                                                    false)))
-                    .or(() -> firstInWindow(id));
-        }
-
-        private Optional<Sent.Put> firstInWindow(Id128 id) {
-            return state.messageIds
-                    .window(topic)
-                    .flatMap(window -> state.messageIds.find(topic, window, id, moment.timeNanos()))
-                    .map(used -> new Sent.Put(used.partition(), used.offset(), false));
+                    .or(() -> firstUse(state, topic, id, moment.timeNanos()));
         }
 
         private long offset(Part part) {

@@ -1,19 +1,27 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Reads the offset range and size of each partition of a topic. */
-public record ShowPartitions(Topic.Id topic) implements Question<Topics> {
+public record ShowPartitions(Topic.Id topic) implements Lookup<Topics, ShowPartitions.Share> {
     /** All partitions of a topic. */
     public record Told(@Property("The partitions.") List<Part> partitions)
             implements RecordDocument {}
@@ -37,19 +45,47 @@ public record ShowPartitions(Topic.Id topic) implements Question<Topics> {
         }
     }
 
+    /** The partitions in one log, and the number in all. */
+    record Share(List<Part> parts, int count) {}
+
     @Override
-    public Finding<Topics> ask(Topics committed, Moment now) {
-        return Finding.found(
-                committed
-                        .topics
-                        .find(topic)
-                        .map(
-                                found ->
-                                        new Told(
-                                                IntStream.range(0, found.terms().partitions())
-                                                        .mapToObj(one -> committed.lane(found, one))
-                                                        .map(Part::of)
-                                                        .toList())),
-                QueueRejection.TOPIC_NOT_FOUND);
+    public Finding<Topics> ask(Topics committed, Moment now, Consumer<Share> found) {
+        Optional<Topic> row = committed.topics.find(topic);
+        return row.isEmpty()
+                ? new Finding.Found<>(Answer.rejected(QueueRejection.TOPIC_NOT_FOUND))
+                : Lookup.done(
+                        found,
+                        new Share(
+                                committed.lanesHere(row.get()).stream().map(Part::of).toList(),
+                                row.get().terms().partitions()));
+    }
+
+    /** Asks the logs of the topic. */
+    public Verb.Gathering<Topics> gathering(SpreadTopics spread) {
+        List<Share> shares = new ArrayList<>();
+        return new Verb.Gathering<>() {
+            @Override
+            public boolean asks(int index, int logs) {
+                return spread.mayBeIn(topic, index, logs);
+            }
+
+            @Override
+            public BoundLookup<Topics> question(int index) {
+                return into(shares::add);
+            }
+
+            @Override
+            public Optional<Answer> answer() {
+                List<Part> all =
+                        shares.stream()
+                                .flatMap(share -> share.parts.stream())
+                                .sorted(Comparator.comparingInt(Part::partition))
+                                .toList();
+                return Optional.of(
+                        shares.stream().allMatch(share -> share.count == all.size())
+                                ? Answer.done(new Told(all))
+                                : SharedTable.STALE);
+            }
+        };
     }
 }

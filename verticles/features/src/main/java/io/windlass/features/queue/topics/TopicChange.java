@@ -2,12 +2,9 @@ package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.record.RecordRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,17 +39,14 @@ public record TopicChange(PutTopic wanted, boolean namesHours, boolean namesByte
     /** Reads the topic, then changes it. */
     public Verb.Preparation<Topics> preparation() {
         List<Topic.Retention> now = new ArrayList<>();
-        Question<Topics> read =
-                (committed, moment) -> {
-                    committed
-                            .topics
-                            .find(wanted.id())
-                            .ifPresent(topic -> now.add(topic.terms().retention()));
-                    return new Finding.Found<>(Answer.done(out -> {}));
-                };
-        Route route = wanted.id().route();
+        BoundLookup<Topics> read =
+                new FindTopic(wanted.id())
+                        .into(
+                                found ->
+                                        found.ifPresent(
+                                                one -> now.add(one.topic().terms().retention())));
         return new Verb.Preparation<>(
-                new Verb.Inquiry<>(route, read),
-                () -> new Verb.Intent<>(route, over(now.stream().findFirst())));
+                new Verb.Inquiry<>(wanted.id().route(), read),
+                () -> TopicPlans.put(over(now.stream().findFirst())));
     }
 }

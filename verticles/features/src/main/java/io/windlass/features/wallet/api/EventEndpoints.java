@@ -105,10 +105,6 @@ final class EventEndpoints {
                         request.tenant(),
                         EventCursor.of(request, new EventCursor(EventCut.BEGINNING, to)),
                         HistoryFields.limit(request),
-                        new EventPage.Form(
-                                "entries",
-                                Optional.empty(),
-                                JournalEntry::isSkipped,
-                                JournalEntry::of)));
+                        JournalEntry.FORM));
     }
 }

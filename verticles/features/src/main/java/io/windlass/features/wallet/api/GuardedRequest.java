@@ -11,7 +11,8 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.IdempotentCommand;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /**
@@ -77,49 +79,57 @@ record GuardedRequest(
     /** Reads the request that has the id. A claim leads to it, unless it has not been decided. */
     private Plan.Step<Wallets> compare(IdGuard.Rival rival, int first) {
         List<IdClaim> claims = new ArrayList<>();
-        Question<Wallets> read =
-                (committed, now) ->
-                        new Finding.Logged<>(
-                                rival.sequence(),
-                                (state, event, moment) -> {
-                                    IdsClaimed.find(event, rival.scope(), id.value())
-                                            .ifPresent(claims::add);
-                                    return answer(state, event, moment);
-                                });
+        Command<Wallets> command = intent.command();
         return new Plan.Ask<>(
-                Map.of(rival.partition(), read),
+                Map.of(rival.partition(), new ReadRival(rival, id, command).into(claims::add)),
                 answer ->
                         claims.isEmpty()
                                 ? new Plan.Done<>(answer)
                                 : new Plan.Ask<>(
                                         Map.of(
                                                 claims.get(0).partition() - first,
-                                                outcome(claims.get(0), answer)),
+                                                new ReadOutcome(claims.get(0), command, answer)
+                                                        .asQuestion()),
                                         Plan.Done::new));
     }
 
-    private Question<Wallets> outcome(IdClaim claim, Answer otherwise) {
-        return new Question<>() {
-            @Override
-            public void need(Wallets committed) {
-                committed.needId(claim.owner(), claim.id());
-            }
+    private record ReadRival(IdGuard.Rival rival, CommandId id, Command<Wallets> command)
+            implements Lookup<Wallets, IdClaim> {
+        @Override
+        public Finding<Wallets> ask(Wallets committed, Moment now, Consumer<IdClaim> found) {
+            return new Finding.Logged<>(
+                    rival.sequence(),
+                    (state, event, moment) -> {
+                        IdsClaimed.find(event, rival.scope(), id.value()).ifPresent(found);
+                        return answer(command, state, event, moment);
+                    });
+        }
+    }
 
-            @Override
-            public Finding<Wallets> ask(Wallets committed, Moment now) {
-                long sequence = committed.sequenceOf(claim.owner(), claim.id());
-                return sequence == 0
-                        ? new Finding.Found<>(otherwise)
-                        : new Finding.Logged<>(sequence, GuardedRequest.this::answer);
-            }
-        };
+    private record ReadOutcome(IdClaim claim, Command<Wallets> command, Answer otherwise)
+            implements Lookup<Wallets, Void> {
+        @Override
+        public void need(Wallets committed) {
+            committed.needId(claim.owner(), claim.id());
+        }
+
+        @Override
+        public Finding<Wallets> ask(Wallets committed, Moment now, Consumer<Void> found) {
+            long sequence = committed.sequenceOf(claim.owner(), claim.id());
+            return sequence == 0
+                    ? new Finding.Found<>(otherwise)
+                    : new Finding.Logged<>(
+                            sequence,
+                            (state, event, moment) -> answer(command, state, event, moment));
+        }
     }
 
     @SuppressWarnings("unchecked")
-    private Finding<Wallets> answer(Wallets state, Event<Wallets> event, Moment moment) {
-        IdempotentCommand<Wallets> command = (IdempotentCommand<Wallets>) intent.command();
+    private static Finding<Wallets> answer(
+            Command<Wallets> command, Wallets state, Event<Wallets> event, Moment moment) {
         return new Finding.Found<>(
-                command.mismatch(state, event, moment)
+                ((IdempotentCommand<Wallets>) command)
+                        .mismatch(state, event, moment)
                         .orElseGet(() -> event.answer(state, moment)));
     }
 }

@@ -61,35 +61,61 @@ final class ReversalDraft {
                         request.find(WalletFields.CAPTURED));
         return Read.good(
                 new Verb.Preparation<>(
-                        new TransferSearch(wanted, draft::ofTransfer, Optional.of(draft::ofParts)),
+                        new TransferSearch<>(
+                                wanted,
+                                new ReadPaid(),
+                                draft::ofTransfer,
+                                Optional.of(draft::ofParts)),
                         () -> draft.intent.orElseThrow()));
     }
 
-    private Answer ofTransfer(TransferEvent event, Wallets state, Moment moment) {
-        if (!event.hasMoved()) {
+    /**
+     * A transfer that has moved money, with the stripes that its partition has of both accounts.
+     */
+    private record Paid(
+            Transfer transfer,
+            Currency money,
+            int partition,
+            Optional<Stripe> payer,
+            Optional<Stripe> receiver) {}
+
+    private record ReadPaid() implements TransferSearch.Reader<Optional<Paid>> {
+        @Override
+        public Optional<Paid> read(TransferEvent event, Wallets state, Moment moment) {
+            if (!event.hasMoved()) {
+                return Optional.empty();
+            }
+            Transfer transfer = event.transfer(state);
+            return Optional.of(
+                    new Paid(
+                            transfer,
+                            state.currency(transfer.currency()),
+                            moment.partition(),
+                            state.stripes().find(transfer.from().name()),
+                            state.stripes().find(transfer.to().name())));
+        }
+    }
+
+    private Answer ofTransfer(Optional<Paid> paid) {
+        if (paid.isEmpty()) {
             return Answer.rejected(WalletRejection.TRANSFER_NOT_SETTLED);
         }
         if (request.find(WalletFields.LEG).orElse(0L) != 0) {
             return invalid(WalletFields.LEG, "a single transfer has only the leg 0");
         }
-        Transfer transfer = event.transfer(state);
+        Transfer transfer = paid.get().transfer;
         Note.Original reversed = new Note.Original(original, transfer.amount(), amount.isEmpty());
         return single(
-                transfer,
-                state.currency(transfer.currency()),
-                reversed,
-                reversal -> route(state, reversal, moment.partition()));
+                transfer, paid.get().money, reversed, reversal -> route(paid.get(), reversal));
     }
 
     /** Money goes back through the stripes of the partition that has the original. */
-    private Route route(Wallets state, Transfer reversal, int partition) {
+    private Route route(Paid paid, Transfer reversal) {
+        int partition = paid.partition;
         String from = reversal.from().text();
         Optional<Stripe> receiver =
-                state.stripes()
-                        .find(reversal.to().name())
-                        .filter(stripe -> stripe.partitionOf(tenant, from) == partition);
-        return state.stripes()
-                .find(reversal.from().name())
+                paid.payer.filter(stripe -> stripe.partitionOf(tenant, from) == partition);
+        return paid.receiver
                 .or(() -> receiver)
                 .map(stripe -> stripe.routeTo(tenant, partition))
                 .orElseGet(() -> Route.of(tenant, from, reversal.to().text()));

@@ -6,7 +6,6 @@ import io.windlass.features.wallet.history.PartitionParts;
 import io.windlass.features.wallet.history.StripedAccount;
 import io.windlass.features.wallet.ledger.AccountState;
 import io.windlass.features.wallet.ledger.Catalog;
-import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -16,9 +15,13 @@ import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -82,14 +85,20 @@ final class StripedChange implements Plan<Wallets> {
 
     private Optional<Verb.Asking<Wallets>> precondition() {
         if (!isStriped) {
-            return Optional.of(
-                    Stripes.unlessStriped(
-                            target.tenant(),
-                            target.accountId(),
-                            (state, now) -> new Finding.Found<>(PartitionParts.KEPT)));
+            return Optional.of(new Verb.Inquiry<>(route(), new CheckUnstriped(name).asQuestion()));
         }
         boolean hasCondition = closes() || target.ifVersion() != AccountCommand.ANY_VERSION;
         return hasCondition ? Optional.of(new StripedAccount(name, this::check)) : Optional.empty();
+    }
+
+    /** Finds out whether the edge is behind, and the account striped after all. */
+    private record CheckUnstriped(Id128 name) implements Lookup<Wallets, Void> {
+        @Override
+        public Finding<Wallets> ask(Wallets committed, Moment now, Consumer<Void> found) {
+            return committed.stripes().has(name)
+                    ? new Finding.Found<>(SharedTable.STALE)
+                    : Lookup.done();
+        }
     }
 
     private Answer check(StripedAccount account) {

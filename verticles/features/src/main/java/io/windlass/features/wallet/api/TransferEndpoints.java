@@ -262,7 +262,7 @@ final class TransferEndpoints {
         return Read.good(
                 TransferSearch.of(
                         request,
-                        (event, state, moment) -> Answer.done(event.document(state, moment)),
+                        new ShowTransfer(),
                         Optional.of(
                                 found ->
                                         Answer.done(
@@ -272,14 +272,21 @@ final class TransferEndpoints {
     }
 
     private static Read<Verb.Asking<Wallets>> phases(Request request) {
-        return Read.good(
-                TransferSearch.of(
-                        request,
-                        (event, state, moment) ->
-                                Answer.done(
-                                        phases(event, state, moment)
-                                                .document(event.transfer(state))),
-                        Optional.empty()));
+        return Read.good(TransferSearch.of(request, new ShowPhases(), Optional.empty()));
+    }
+
+    private record ShowTransfer() implements TransferSearch.Reader<Answer> {
+        @Override
+        public Answer read(TransferEvent event, Wallets state, Moment moment) {
+            return Answer.done(event.document(state, moment));
+        }
+    }
+
+    private record ShowPhases() implements TransferSearch.Reader<Answer> {
+        @Override
+        public Answer read(TransferEvent event, Wallets state, Moment moment) {
+            return Answer.done(phases(event, state, moment).document(event.transfer(state)));
+        }
     }
 
     /** Prefers the row of an open group, which has steps that its first event lacks. */

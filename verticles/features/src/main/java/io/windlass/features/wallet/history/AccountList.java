@@ -8,14 +8,16 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Lists accounts in the order in which they were opened, one partition after the other. That order
@@ -36,6 +38,7 @@ public final class AccountList implements Verb.Gathering<Wallets> {
     private final Map<Integer, StripedAccount> striped = new HashMap<>();
 
     private boolean readsStripes;
+    private boolean isFirstRound = true;
     private int partitions;
     private int partition;
     private long number;
@@ -52,48 +55,75 @@ public final class AccountList implements Verb.Gathering<Wallets> {
     }
 
     @Override
-    public Question<Wallets> question(int index) {
+    public boolean asks(int index, int count) {
+        return isFirstRound || readsStripes || (index == partition && !isFull);
+    }
+
+    @Override
+    public BoundLookup<Wallets> question(int index) {
         partitions = Math.max(partitions, index + 1);
-        return (state, now) -> {
-            if (readsStripes) {
-                striped.values().forEach(account -> account.read(state, now));
-            } else if (index == partition && !isFull) {
-                look(state, now);
-            }
-            return new Finding.Found<>(Answer.done(out -> {}));
-        };
+        if (readsStripes) {
+            return StripedAccount.readAll(List.copyOf(striped.values()));
+        }
+        return index == partition && !isFull
+                ? new Look(tenant, prefix, number, limit - found.size()).into(this::keep)
+                : new Lookup.NoRows<Wallets>().asQuestion();
     }
 
-    private void look(Wallets state, Moment now) {
-        long end = number + LOOKED_AT;
-        while (number < end && number <= state.accountCount()) {
-            WalletAccount account = state.numbered(number);
-            Id128 name = account.profile().name();
-            if (isWanted(account, state) && !state.stripes().isAway(name, now)) {
-                if (found.size() == limit) {
-                    isFull = true;
-                    return;
+    /**
+     * The accounts of one step.
+     *
+     * @param striped the names of the striped ones by their index
+     * @param next the number of the next account; 0 at the end of the partition
+     * @param isFull whether that account is wanted, and has no room on the page
+     */
+    private record Part(
+            List<Document> accounts, Map<Integer, Id128> striped, long next, boolean isFull) {}
+
+    private record Look(int tenant, String prefix, long first, int room)
+            implements RowLookup<Wallets, Part> {
+        @Override
+        public Part read(Wallets state, Moment now) {
+            List<Document> accounts = new ArrayList<>();
+            Map<Integer, Id128> striped = new TreeMap<>();
+            long number = first;
+            for (; number < first + LOOKED_AT && number <= state.accountCount(); number++) {
+                WalletAccount account = state.numbered(number);
+                Id128 name = account.profile().name();
+                if (isWanted(account, state) && !state.stripes().isAway(name, now)) {
+                    if (accounts.size() == room) {
+                        return new Part(accounts, striped, number, true);
+                    }
+                    if (state.stripes().has(name)) {
+                        striped.put(accounts.size(), name);
+                    }
+                    accounts.add(WalletDocuments.account(state, account, now));
                 }
-                if (state.stripes().has(name)) {
-                    striped.put(found.size(), new StripedAccount(name, any -> PartitionParts.KEPT));
-                }
-                found.add(WalletDocuments.account(state, account, now));
             }
-            number++;
+            return new Part(accounts, striped, number > state.accountCount() ? 0 : number, false);
         }
-        if (number > state.accountCount()) {
-            partition++;
-            number = 1;
+
+        private boolean isWanted(WalletAccount account, Wallets state) {
+            return account.profile().tenant() == tenant
+                    && state.idOf(account.profile()).startsWith(prefix);
         }
     }
 
-    private boolean isWanted(WalletAccount account, Wallets state) {
-        return account.profile().tenant() == tenant
-                && state.idOf(account.profile()).startsWith(prefix);
+    private void keep(Part part) {
+        part.striped.forEach(
+                (index, name) ->
+                        striped.put(
+                                found.size() + index,
+                                new StripedAccount(name, any -> PartitionParts.KEPT)));
+        found.addAll(part.accounts);
+        isFull = part.isFull;
+        partition += part.next == 0 ? 1 : 0;
+        number = Math.max(1, part.next);
     }
 
     @Override
     public Optional<Answer> answer() {
+        isFirstRound = false;
         if (!isFull && partition < partitions) {
             return Optional.empty();
         }

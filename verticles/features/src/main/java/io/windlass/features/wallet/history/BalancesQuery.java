@@ -8,9 +8,10 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.util.Comparator;
@@ -39,7 +40,10 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
      * @param transit the balances of its accounts with the other partitions
      */
     private record Part(
-            long sequence, Map<String, StripeSum> balances, Map<Currency, BigInteger> transit) {}
+            int partition,
+            long sequence,
+            Map<String, StripeSum> balances,
+            Map<Currency, BigInteger> transit) {}
 
     /** {@code cut} is empty for the newest events. */
     public BalancesQuery(int tenant, List<String> accountIds, Optional<PastCut> cut) {
@@ -54,101 +58,105 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
     }
 
     @Override
-    public Question<Wallets> question(int index) {
+    public BoundLookup<Wallets> question(int index) {
         PartitionParts.Place<Part> own = parts.place();
-        return (state, now) -> ask(own, state, now);
+        return new Look(tenant, accountIds, cut).into(part -> own.keep(part.partition, part));
     }
 
-    private Finding<Wallets> ask(PartitionParts.Place<Part> own, Wallets state, Moment now) {
-        Map<String, WalletAccount> here = new HashMap<>();
-        for (String accountId : accountIds) {
-            state.find(tenant, accountId).ifPresent(account -> here.put(accountId, account));
-        }
-        PastTransit transit = new PastTransit(tenant, state, now);
-        if (cut.isEmpty()) {
-            Map<String, StripeSum> balances = new HashMap<>();
-            here.forEach(
-                    (id, account) ->
-                            balances.put(
-                                    id, StripeSum.of(account, account.standing(), now, state)));
-            return keep(own, now, balances, transit);
-        }
-        if (here.isEmpty() && !cut.get().covers(now.partition())) {
-            return new Finding.Found<>(Answer.done(out -> {}));
-        }
-        return cut.get()
-                .refusal(now)
-                .<Finding<Wallets>>map(Finding.Found::new)
-                .orElseGet(
-                        () ->
-                                new Finding.Traced<>(
-                                        log ->
-                                                readTransit(
-                                                        own,
-                                                        log,
-                                                        cut.get().sequence(log),
-                                                        here,
-                                                        transit)));
-    }
-
-    private Function<Wallets, Finding<Wallets>> readTransit(
-            PartitionParts.Place<Part> own,
-            LoggedEvents<Wallets> log,
-            long sequence,
-            Map<String, WalletAccount> here,
-            PastTransit transit) {
-        Consumer<Wallets> undo = transit.read(log, sequence);
-        return state -> {
-            undo.accept(state);
-            StandingHistory past = StandingHistory.of(state);
-            return new Finding.Traced<>(
-                    again ->
-                            transit.isDone()
-                                    ? read(own, again, sequence, transit, here, past)
-                                    : readTransit(own, again, sequence, here, transit));
-        };
-    }
-
-    private Function<Wallets, Finding<Wallets>> read(
-            PartitionParts.Place<Part> own,
-            LoggedEvents<Wallets> log,
-            long sequence,
-            PastTransit transit,
-            Map<String, WalletAccount> here,
-            StandingHistory past) {
-        Moment then = log.moment(sequence);
-        Map<WalletAccount, Balances> found = new HashMap<>();
-        for (WalletAccount account : here.values()) {
-            AccountTrail trail = new AccountTrail(log, account);
-            Optional<Stop> stop = trail.until(sequence);
-            if (stop.isPresent()) {
-                Optional<Balances> standing = past.after(stop.get(), trail, log);
-                if (standing.isEmpty()) {
-                    return state ->
-                            new Finding.Traced<>(
-                                    again -> read(own, again, sequence, transit, here, past));
-                }
-                found.put(account, standing.get());
+    private record Look(int tenant, List<String> accountIds, Optional<PastCut> cut)
+            implements Lookup<Wallets, Part> {
+        @Override
+        public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
+            Map<String, WalletAccount> here = new HashMap<>();
+            for (String accountId : accountIds) {
+                state.find(tenant, accountId).ifPresent(account -> here.put(accountId, account));
             }
+            PastTransit transit = new PastTransit(tenant, state, now);
+            if (cut.isEmpty()) {
+                Map<String, StripeSum> balances = new HashMap<>();
+                here.forEach(
+                        (id, account) ->
+                                balances.put(
+                                        id, StripeSum.of(account, account.standing(), now, state)));
+                return keep(own, now, balances, transit);
+            }
+            if (here.isEmpty() && !cut.get().covers(now.partition())) {
+                return new Finding.Found<>(Answer.done(out -> {}));
+            }
+            return cut.get()
+                    .refusal(now)
+                    .<Finding<Wallets>>map(Finding.Found::new)
+                    .orElseGet(
+                            () ->
+                                    new Finding.Traced<>(
+                                            log ->
+                                                    readTransit(
+                                                            own,
+                                                            log,
+                                                            cut.get().sequence(log),
+                                                            here,
+                                                            transit)));
         }
-        return state -> {
-            Map<String, StripeSum> balances = new HashMap<>();
-            found.forEach(
-                    (account, standing) ->
-                            balances.put(
-                                    state.idOf(account.profile()),
-                                    StripeSum.of(account, standing, then, state)));
-            return keep(own, then, balances, transit);
-        };
-    }
 
-    private Finding<Wallets> keep(
-            PartitionParts.Place<Part> own,
-            Moment then,
-            Map<String, StripeSum> balances,
-            PastTransit transit) {
-        own.keep(then.partition(), new Part(then.sequence(), balances, transit.sums()));
-        return new Finding.Found<>(Answer.done(out -> {}));
+        private Function<Wallets, Finding<Wallets>> readTransit(
+                Consumer<Part> own,
+                LoggedEvents<Wallets> log,
+                long sequence,
+                Map<String, WalletAccount> here,
+                PastTransit transit) {
+            Consumer<Wallets> undo = transit.read(log, sequence);
+            return state -> {
+                undo.accept(state);
+                StandingHistory past = StandingHistory.of(state);
+                return new Finding.Traced<>(
+                        again ->
+                                transit.isDone()
+                                        ? read(own, again, sequence, transit, here, past)
+                                        : readTransit(own, again, sequence, here, transit));
+            };
+        }
+
+        private Function<Wallets, Finding<Wallets>> read(
+                Consumer<Part> own,
+                LoggedEvents<Wallets> log,
+                long sequence,
+                PastTransit transit,
+                Map<String, WalletAccount> here,
+                StandingHistory past) {
+            Moment then = log.moment(sequence);
+            Map<WalletAccount, Balances> found = new HashMap<>();
+            for (WalletAccount account : here.values()) {
+                AccountTrail trail = new AccountTrail(log, account);
+                Optional<Stop> stop = trail.until(sequence);
+                if (stop.isPresent()) {
+                    Optional<Balances> standing = past.after(stop.get(), trail, log);
+                    if (standing.isEmpty()) {
+                        return state ->
+                                new Finding.Traced<>(
+                                        again -> read(own, again, sequence, transit, here, past));
+                    }
+                    found.put(account, standing.get());
+                }
+            }
+            return state -> {
+                Map<String, StripeSum> balances = new HashMap<>();
+                found.forEach(
+                        (account, standing) ->
+                                balances.put(
+                                        state.idOf(account.profile()),
+                                        StripeSum.of(account, standing, then, state)));
+                return keep(own, then, balances, transit);
+            };
+        }
+
+        private Finding<Wallets> keep(
+                Consumer<Part> own,
+                Moment then,
+                Map<String, StripeSum> balances,
+                PastTransit transit) {
+            return Lookup.done(
+                    own, new Part(then.partition(), then.sequence(), balances, transit.sums()));
+        }
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -31,12 +32,36 @@ public record EventSelection(Set<Integer> logged, Set<String> business) {
 
     /** The form of {@code /v1/events}, for the events of all accounts or of one. */
     public EventPage.Form form(Optional<String> accountId) {
+        return new Events(this, accountId);
+    }
+
+    private record Events(EventSelection wanted, Optional<String> account)
+            implements EventPage.Form {
+        @Override
+        public String list() {
+            return "events";
+        }
+
+        @Override
+        public Optional<String> accountId() {
+            return account.filter(any -> wanted.isOnTrail());
+        }
+
+        @Override
+        public IntPredicate skipped() {
+            return wanted.skipped();
+        }
+
+        @Override
+        public List<EventRow> rows(LoggedEvents.Logged<Wallets> event, Wallets state) {
+            return wanted.rows(event, account, state);
+        }
+    }
+
+    /** Matches the types of the logged events that need not be read. */
+    IntPredicate skipped() {
         Set<Integer> read = sources();
-        return new EventPage.Form(
-                "events",
-                accountId.filter(any -> isOnTrail()),
-                type -> !read.contains(type),
-                (event, state) -> rows(event, accountId, state));
+        return type -> !read.contains(type);
     }
 
     /** The types of the logged events that have to be read. */

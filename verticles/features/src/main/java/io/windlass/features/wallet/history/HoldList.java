@@ -9,8 +9,9 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -55,23 +56,34 @@ public final class HoldList implements Verb.Gathering<Wallets> {
     }
 
     @Override
-    public Question<Wallets> question(int index) {
-        return (state, now) -> {
-            List<Hold> open = Holds.of(state).between(next, last, LOOKED_AT);
-            if (open.size() == LOOKED_AT) {
-                reached = Math.min(reached, open.get(LOOKED_AT - 1).id().order() - 1);
-            }
-            Stream.concat(open.stream(), Holds.of(state).claimed(next, last).stream())
-                    .filter(this::isWanted)
-                    .forEach(
-                            hold -> found.add(HoldDocument.of(hold, Hold.Status.HELD, state, now)));
-            return new Finding.Found<>(PartitionParts.KEPT);
-        };
+    public BoundLookup<Wallets> question(int index) {
+        return new Look(tenant, account, next, last)
+                .into(
+                        part -> {
+                            reached = Math.min(reached, part.reached);
+                            found.addAll(part.holds);
+                        });
     }
 
-    private boolean isWanted(Hold hold) {
-        return hold.terms().tenant() == tenant
-                && account.map(hold.id().account()::equals).orElse(true);
+    private record Part(List<HoldDocument> holds, long reached) {}
+
+    private record Look(int tenant, Optional<Id128> account, long next, long last)
+            implements RowLookup<Wallets, Part> {
+        @Override
+        public Part read(Wallets state, Moment now) {
+            List<Hold> open = Holds.of(state).between(next, last, LOOKED_AT);
+            return new Part(
+                    Stream.concat(open.stream(), Holds.of(state).claimed(next, last).stream())
+                            .filter(this::isWanted)
+                            .map(hold -> HoldDocument.of(hold, Hold.Status.HELD, state, now))
+                            .toList(),
+                    open.size() == LOOKED_AT ? open.get(LOOKED_AT - 1).id().order() - 1 : last);
+        }
+
+        private boolean isWanted(Hold hold) {
+            return hold.terms().tenant() == tenant
+                    && account.map(hold.id().account()::equals).orElse(true);
+        }
     }
 
     private static long order(HoldDocument hold) {

@@ -5,9 +5,10 @@ import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayDeque;
@@ -15,39 +16,71 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Collects the outcomes and the claims that the partitions have for the id of a payment. */
-final class IdMatches {
-    static final Finding<Wallets> KEPT = new Finding.Found<>(PartitionParts.KEPT);
-
-    private final WantedPayment wanted;
-    private final Id128 payer;
-    private final TransferSearch.Reader single;
-    private final boolean readsLegs;
-    private final List<Match> matches = new ArrayList<>();
+/**
+ * Collects the outcomes and the claims that the partitions have for the id of a payment.
+ *
+ * @param <T> the result of reading a single transfer
+ */
+final class IdMatches<T> {
+    private final Sought<T> sought;
+    private final List<Match<T>> matches = new ArrayList<>();
     private final Deque<IdClaim> claims = new ArrayDeque<>();
     private boolean isAmbiguous;
+    private int first;
 
-    /** Either a single transfer with its answer, or a capture or group. */
-    record Match(boolean hasMoved, Answer answer, Optional<Transaction> transaction) {}
+    /** Either a single transfer, or a capture or group. */
+    record Match<T>(boolean hasMoved, Optional<T> single, Optional<Transaction> transaction) {}
 
-    IdMatches(WantedPayment wanted, TransferSearch.Reader single, boolean readsLegs) {
-        this.wanted = wanted;
-        this.payer = wanted.payer();
-        this.single = single;
-        this.readsLegs = readsLegs;
+    /**
+     * The findings of one partition.
+     *
+     * @param claim that of a transfer or a group
+     * @param capture the claim of a capture
+     */
+    private record Part<T>(
+            int partition,
+            Optional<Match<T>> match,
+            Optional<IdClaim> claim,
+            Optional<IdClaim> capture,
+            boolean isAmbiguous) {}
+
+    IdMatches(WantedPayment wanted, TransferSearch.Reader<T> single, boolean readsLegs) {
+        this.sought =
+                new Sought<>(
+                        wanted.payer(),
+                        wanted.isStriped(),
+                        wanted.id().value(),
+                        wanted.to(),
+                        single,
+                        readsLegs);
     }
 
-    Question<Wallets> byId() {
-        return new ById(wanted.scope());
+    BoundLookup<Wallets> byId(Id128 scope, int index) {
+        return new ById<>(sought, scope).into(part -> add(part, index));
     }
 
-    Question<Wallets> byClaim(IdClaim claim) {
-        return new ByClaim(claim);
+    BoundLookup<Wallets> byClaim(IdClaim claim, int index) {
+        return new ByClaim<>(sought, claim).into(part -> add(part, index));
     }
 
-    List<Match> all() {
+    private void add(Part<T> part, int index) {
+        first = part.partition - index;
+        part.match.ifPresent(matches::add);
+        part.claim.ifPresent(claims::addFirst);
+        part.capture.ifPresent(claims::addLast);
+        isAmbiguous |= part.isAmbiguous;
+    }
+
+    /** The number of the group's lowest partition, once any has answered. */
+    int first() {
+        return first;
+    }
+
+    List<Match<T>> all() {
         return matches;
     }
 
@@ -60,105 +93,131 @@ final class IdMatches {
 
     /** Whether the claim is that of one among several captures with the id. */
     boolean isAmbiguous(IdClaim claim) {
-        return isAmbiguous && !claim.scope().equals(payer);
+        return isAmbiguous && !claim.scope().equals(sought.payer);
+    }
+
+    /** The payment; {@code isStriped} tells what the edge knows of its payer. */
+    private record Sought<T>(
+            Id128 payer,
+            boolean isStriped,
+            Id128 id,
+            Optional<String> to,
+            TransferSearch.Reader<T> single,
+            boolean readsLegs) {
+        boolean isMisrouted(Wallets committed) {
+            return !isStriped && committed.stripes().has(payer);
+        }
+
+        Optional<Match<T>> match(Event<Wallets> event, Wallets state, Moment moment) {
+            if (event instanceof TransferEvent transfer && (!transfer.isGroup() || !readsLegs)) {
+                boolean isWanted =
+                        transfer.isGroup()
+                                || to.map(transfer.transfer(state).to().text()::equals)
+                                        .orElse(true);
+                return isWanted
+                        ? Optional.of(
+                                new Match<>(
+                                        transfer.hasMoved(),
+                                        Optional.of(single.read(transfer, state, moment)),
+                                        Optional.empty()))
+                        : Optional.empty();
+            }
+            if (!readsLegs) {
+                return Optional.empty();
+            }
+            // The id of a hold leads to the group that has placed it, which has another id.
+            return Transaction.of(event, state, moment)
+                    .filter(found -> found.head().transfer().id().value().equals(id))
+                    .map(
+                            found ->
+                                    new Match<>(
+                                            found.hasMoved(),
+                                            Optional.empty(),
+                                            Optional.of(found)));
+        }
     }
 
     /** Asks one partition for the outcome of the id, however old, or for its beginning. */
-    private final class ById implements Question<Wallets> {
-        private final Id128 scope;
-        private final Id128 id = wanted.id().value();
-        private final Id128 captures = IdClaim.Scope.CAPTURES.of(payer);
-        private final Id128 ambiguous = IdClaim.Scope.AMBIGUOUS_CAPTURES.of(payer);
+    private record ById<T>(Sought<T> sought, Id128 scope) implements Lookup<Wallets, Part<T>> {
+        private Id128 captures() {
+            return IdClaim.Scope.CAPTURES.of(sought.payer);
+        }
 
-        ById(Id128 scope) {
-            this.scope = scope;
+        private Id128 ambiguous() {
+            return IdClaim.Scope.AMBIGUOUS_CAPTURES.of(sought.payer);
         }
 
         @Override
         public void need(Wallets committed) {
-            Stream.of(scope, captures, ambiguous).forEach(one -> committed.needId(one, id));
+            Stream.of(scope, captures(), ambiguous())
+                    .forEach(one -> committed.needId(one, sought.id));
         }
 
         @Override
-        public Finding<Wallets> ask(Wallets committed, Moment now) {
+        public Finding<Wallets> ask(Wallets committed, Moment now, Consumer<Part<T>> found) {
+            if (sought.isMisrouted(committed)) {
+                return new Finding.Found<>(SharedTable.STALE);
+            }
+            Id128 id = sought.id;
             long sequence = committed.sequenceOf(scope, id);
-            long capture = scope.equals(payer) ? committed.sequenceOf(captures, id) : 0;
-            isAmbiguous |= capture != 0 && committed.sequenceOf(ambiguous, id) != 0;
-            Finding<Wallets> rest =
-                    capture == 0
-                            ? KEPT
-                            : new Finding.Logged<>(
-                                    capture,
-                                    (state, event, moment) -> {
-                                        IdsClaimed.find(event, captures, id)
-                                                .ifPresent(claims::addLast);
-                                        return KEPT;
-                                    });
+            long capture = scope.equals(sought.payer) ? committed.sequenceOf(captures(), id) : 0;
+            boolean isAmbiguous = capture != 0 && committed.sequenceOf(ambiguous(), id) != 0;
+            BiFunction<Optional<Match<T>>, Optional<IdClaim>, Finding<Wallets>> rest =
+                    (match, claim) ->
+                            capture == 0
+                                    ? Lookup.done(
+                                            found,
+                                            new Part<>(
+                                                    now.partition(),
+                                                    match,
+                                                    claim,
+                                                    Optional.empty(),
+                                                    false))
+                                    : new Finding.Logged<>(
+                                            capture,
+                                            (state, event, moment) ->
+                                                    Lookup.done(
+                                                            found,
+                                                            new Part<>(
+                                                                    now.partition(),
+                                                                    match,
+                                                                    claim,
+                                                                    IdsClaimed.find(
+                                                                            event, captures(), id),
+                                                                    isAmbiguous)));
             return sequence == 0
-                    ? rest
+                    ? rest.apply(Optional.empty(), Optional.empty())
                     : new Finding.Logged<>(
                             sequence,
-                            (state, event, moment) -> {
-                                IdsClaimed.find(event, scope, id).ifPresent(claims::addFirst);
-                                keep(event, state, moment);
-                                return rest;
-                            });
+                            (state, event, moment) ->
+                                    rest.apply(
+                                            sought.match(event, state, moment),
+                                            IdsClaimed.find(event, scope, id)));
         }
     }
 
-    private final class ByClaim implements Question<Wallets> {
-        private final IdClaim claim;
-
-        ByClaim(IdClaim claim) {
-            this.claim = claim;
-        }
-
+    private record ByClaim<T>(Sought<T> sought, IdClaim claim) implements Lookup<Wallets, Part<T>> {
         @Override
         public void need(Wallets committed) {
             committed.needId(claim.owner(), claim.id());
         }
 
         @Override
-        public Finding<Wallets> ask(Wallets committed, Moment now) {
+        public Finding<Wallets> ask(Wallets committed, Moment now, Consumer<Part<T>> found) {
             long sequence = committed.sequenceOf(claim.owner(), claim.id());
             return sequence == 0
-                    ? KEPT
+                    ? Lookup.done()
                     : new Finding.Logged<>(
                             sequence,
-                            (state, event, moment) -> {
-                                keep(event, state, moment);
-                                return KEPT;
-                            });
-        }
-    }
-
-    private void keep(Event<Wallets> event, Wallets state, Moment moment) {
-        if (event instanceof TransferEvent transfer && (!transfer.isGroup() || !readsLegs)) {
-            if (transfer.isGroup()
-                    || wanted.to().map(transfer.transfer(state).to().text()::equals).orElse(true)) {
-                matches.add(
-                        new Match(
-                                transfer.hasMoved(),
-                                single.read(transfer, state, moment),
-                                Optional.empty()));
-            }
-        } else if (readsLegs) {
-            // The id of a hold leads to the group that has placed it, which has another id.
-            Transaction.of(event, state, moment)
-                    .filter(
-                            found ->
-                                    found.head()
-                                            .transfer()
-                                            .id()
-                                            .value()
-                                            .equals(wanted.id().value()))
-                    .ifPresent(
-                            found ->
-                                    matches.add(
-                                            new Match(
-                                                    found.hasMoved(),
-                                                    WantedPayment.NOT_FOUND,
-                                                    Optional.of(found))));
+                            (state, event, moment) ->
+                                    Lookup.done(
+                                            found,
+                                            new Part<>(
+                                                    now.partition(),
+                                                    sought.match(event, state, moment),
+                                                    Optional.empty(),
+                                                    Optional.empty(),
+                                                    false)));
         }
     }
 }

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -31,7 +32,27 @@ public final class JournalEntry {
     private static final String PLAIN = "._@-";
     private static final int DATE_CHARS = 10;
 
+    /** The form of the journal's pages. */
+    public static final EventPage.Form FORM = new Entries();
+
     private JournalEntry() {}
+
+    private record Entries() implements EventPage.Form {
+        @Override
+        public String list() {
+            return "entries";
+        }
+
+        @Override
+        public IntPredicate skipped() {
+            return JournalEntry::isSkipped;
+        }
+
+        @Override
+        public List<EventRow> rows(LoggedEvents.Logged<Wallets> event, Wallets state) {
+            return of(event, state);
+        }
+    }
 
     /** Whether events of {@code type} never move money. */
     public static boolean isSkipped(int type) {
@@ -54,11 +75,11 @@ public final class JournalEntry {
                         new EventRow(
                                 Optional.of(movements.get(0).transfer().tenant()),
                                 moment,
-                                cut ->
-                                        out -> {
-                                            out.text("position", moment.position());
-                                            out.text("text", text);
-                                        }));
+                                false,
+                                out -> {
+                                    out.text("position", moment.position());
+                                    out.text("text", text);
+                                }));
     }
 
     private static String text(Movement moved, Moment moment, Wallets state) {

@@ -54,6 +54,21 @@ final class PastTransit {
         this.lastEvent = sums.isEmpty() ? 0 : now.sequence();
     }
 
+    /** Goes on where an earlier step has stopped. */
+    PastTransit(int tenant, Progress progress) {
+        this.tenant = tenant;
+        this.lastEvent = progress.lastEvent;
+        this.nextEvent = progress.nextEvent;
+        sums.putAll(progress.sums);
+    }
+
+    /** Its state between two steps. */
+    record Progress(Map<Currency, BigInteger> sums, long lastEvent, long nextEvent) {}
+
+    Progress progress() {
+        return new Progress(Map.copyOf(sums), lastEvent, nextEvent);
+    }
+
     Map<Currency, BigInteger> sums() {
         return sums;
     }

@@ -8,9 +8,10 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +33,8 @@ public final class PastTrialBalance implements Verb.Gathering<Wallets> {
 
     private final int tenant;
     private final Read<Optional<PastCut>> read;
+
+    /** By the index of the partition. */
     private final SortedMap<Integer, Walk> walks = new TreeMap<>();
 
     private PastTrialBalance(int tenant, Read<Optional<PastCut>> read) {
@@ -56,30 +59,28 @@ public final class PastTrialBalance implements Verb.Gathering<Wallets> {
     }
 
     @Override
-    public Question<Wallets> question(int index) {
-        return this::ask;
-    }
-
-    private Finding<Wallets> ask(Wallets state, Moment now) {
-        Optional<Answer> refusal =
-                read instanceof Read.Bad<?> bad ? Optional.of(bad.why()) : past().refusal(now);
-        return refusal.<Finding<Wallets>>map(Finding.Found::new)
-                .orElseGet(
-                        () ->
-                                walks.computeIfAbsent(now.partition(), any -> new Walk(state, now))
-                                        .step(state));
+    public BoundLookup<Wallets> question(int index) {
+        return read instanceof Read.Bad<?>
+                ? new Lookup.NoRows<Wallets>().asQuestion()
+                : new Step(tenant, past(), Optional.ofNullable(walks.get(index)))
+                        .into(walk -> walks.put(index, walk));
     }
 
     @Override
     public Optional<Answer> answer() {
+        if (read instanceof Read.Bad<?> bad) {
+            return Optional.of(bad.why());
+        }
+        List<Integer> partitions =
+                walks.values().stream().map(walk -> walk.accounts.partition()).toList();
         if (past().cut()
-                .filter(cut -> !walks.keySet().equals(cut.sequences().keySet()))
+                .filter(cut -> !partitions.equals(List.copyOf(cut.sequences().keySet())))
                 .isPresent()) {
             return Optional.of(
                     new Malformed(
                             Malformed.UNKNOWN_POSITION,
                             HistoryFields.AT_CUT.name(),
-                            "cut may name only the partitions " + walks.keySet()));
+                            "cut may name only the partitions " + partitions));
         }
         if (!walks.values().stream().allMatch(Walk::isDone)) {
             return Optional.empty();
@@ -88,49 +89,69 @@ public final class PastTrialBalance implements Verb.Gathering<Wallets> {
                 new TrialBalance(tenant).join(walks.values().stream().map(Walk::sums).toList()));
     }
 
-    /** The progress in one partition. */
-    private final class Walk {
-        private final TrialBalance.Part sums;
-        private final PastTransit transit;
-        private final long accounts;
-        private long nextAccount = 1;
-        private long sequence;
-
-        Walk(Wallets state, Moment now) {
-            this.sums = new TrialBalance.Part(now.partition(), 0);
-            this.transit = new PastTransit(tenant, state, now);
-            this.accounts = state.accountCount();
-        }
-
-        boolean isDone() {
-            return nextAccount > accounts && transit.isDone();
-        }
-
+    /**
+     * The progress in one partition.
+     *
+     * @param accounts the sums of the accounts before {@code nextAccount}; its sequence is 0 at
+     *     first
+     */
+    private record Walk(
+            TrialBalance.Part accounts,
+            PastTransit.Progress transit,
+            long nextAccount,
+            long lastAccount,
+            boolean isDone) {
         TrialBalance.Part sums() {
-            transit.sums().forEach(sums::addTransit);
-            return new TrialBalance.Part(sums.partition(), sequence, sums.lines());
+            transit.sums().forEach(accounts::addTransit);
+            return accounts;
         }
+    }
 
-        Finding<Wallets> step(Wallets state) {
+    private record Step(int tenant, PastCut past, Optional<Walk> before)
+            implements Lookup<Wallets, Walk> {
+        @Override
+        public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Walk> found) {
+            Optional<Answer> refusal = past.refusal(now);
+            if (refusal.isPresent()) {
+                return new Finding.Found<>(refusal.get());
+            }
+            Walk walk =
+                    before.orElseGet(
+                            () ->
+                                    new Walk(
+                                            new TrialBalance.Part(now.partition(), 0),
+                                            new PastTransit(tenant, state, now).progress(),
+                                            1,
+                                            state.accountCount(),
+                                            false));
             List<WalletAccount> some =
-                    LongStream.rangeClosed(nextAccount, accounts)
+                    LongStream.rangeClosed(walk.nextAccount, walk.lastAccount)
                             .limit(ACCOUNTS_MAX)
                             .mapToObj(state::numbered)
                             .filter(account -> account.profile().tenant() == tenant)
                             .toList();
-            return new Finding.Traced<>(log -> read(log, some));
+            return new Finding.Traced<>(
+                    log -> read(log, walk, some).andThen(next -> Lookup.done(found, next)));
         }
 
-        private Function<Wallets, Finding<Wallets>> read(
-                LoggedEvents<Wallets> log, List<WalletAccount> some) {
-            sequence = sequence == 0 ? past().sequence(log) : sequence;
+        private Function<Wallets, Walk> read(
+                LoggedEvents<Wallets> log, Walk walk, List<WalletAccount> some) {
+            long sequence =
+                    walk.accounts.sequence() == 0 ? past.sequence(log) : walk.accounts.sequence();
             Map<AccountProfile, Long> balances = new LinkedHashMap<>();
             for (WalletAccount account : some) {
-                posted(log, account).ifPresent(posted -> balances.put(account.profile(), posted));
+                posted(log, account, sequence)
+                        .ifPresent(posted -> balances.put(account.profile(), posted));
             }
+            PastTransit transit = new PastTransit(tenant, walk.transit);
             Consumer<Wallets> undo = transit.read(log, sequence);
-            nextAccount += ACCOUNTS_MAX;
+            long next = walk.nextAccount + ACCOUNTS_MAX;
             return state -> {
+                var sums =
+                        new TrialBalance.Part(
+                                walk.accounts.partition(),
+                                sequence,
+                                new TreeMap<>(walk.accounts.lines()));
                 balances.forEach(
                         (account, posted) ->
                                 sums.addAccount(
@@ -138,11 +159,17 @@ public final class PastTrialBalance implements Verb.Gathering<Wallets> {
                                         account.kind(),
                                         posted));
                 undo.accept(state);
-                return new Finding.Found<>(PartitionParts.KEPT);
+                return new Walk(
+                        sums,
+                        transit.progress(),
+                        next,
+                        walk.lastAccount,
+                        next > walk.lastAccount && transit.isDone());
             };
         }
 
-        private Optional<Long> posted(LoggedEvents<Wallets> log, WalletAccount account) {
+        private static Optional<Long> posted(
+                LoggedEvents<Wallets> log, WalletAccount account, long sequence) {
             return account.lastSequence() <= sequence
                     ? Optional.of(account.standing().posted())
                     : new AccountTrail(log, account)

@@ -11,8 +11,8 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,24 +35,55 @@ public final class StripedAccount implements Verb.Gathering<Wallets> {
     }
 
     @Override
-    public Question<Wallets> question(int index) {
-        return (state, now) -> {
-            read(state, now);
-            return new Finding.Found<>(PartitionParts.KEPT);
-        };
+    public BoundLookup<Wallets> question(int index) {
+        return readAll(List.of(this));
     }
 
-    /** Adds the stripe of a partition. */
-    void read(Wallets state, Moment now) {
-        Optional<WalletAccount> account = state.find(name);
-        if (account.isEmpty()) {
-            return;
+    /** The question that adds the stripes of one partition to {@code accounts}. */
+    static BoundLookup<Wallets> readAll(List<StripedAccount> accounts) {
+        return new FindStripes(accounts.stream().map(account -> account.name).toList())
+                .into(
+                        found -> {
+                            for (int i = 0; i < found.size(); i++) {
+                                found.get(i).ifPresent(accounts.get(i)::add);
+                            }
+                        });
+    }
+
+    /** An account in one partition; {@code home} is empty if it is a stripe away from home. */
+    private record Part(
+            StripeSum sum,
+            Optional<Stripe> stripe,
+            Optional<AccountDocument> home,
+            boolean isClosing) {}
+
+    private record FindStripes(List<Id128> names)
+            implements RowLookup<Wallets, List<Optional<Part>>> {
+        @Override
+        public List<Optional<Part>> read(Wallets state, Moment now) {
+            return names.stream()
+                    .map(name -> state.find(name).map(account -> part(account, state, now)))
+                    .toList();
         }
-        parts.add(StripeSum.of(account.get(), account.get().standing(), now, state));
-        state.stripes().find(name).ifPresent(stripes::add);
-        if (!state.stripes().isAway(name, now)) {
-            home = Optional.of(WalletDocuments.account(state, account.get(), now));
-            isClosing = state.stripes().closing(name).isPresent();
+
+        private static Part part(WalletAccount account, Wallets state, Moment now) {
+            Id128 name = account.profile().name();
+            return new Part(
+                    StripeSum.of(account, account.standing(), now, state),
+                    state.stripes().find(name),
+                    state.stripes().isAway(name, now)
+                            ? Optional.empty()
+                            : Optional.of(WalletDocuments.account(state, account, now)),
+                    state.stripes().closing(name).isPresent());
+        }
+    }
+
+    private void add(Part part) {
+        parts.add(part.sum);
+        part.stripe.ifPresent(stripes::add);
+        if (part.home.isPresent()) {
+            home = part.home;
+            isClosing = part.isClosing;
         }
     }
 

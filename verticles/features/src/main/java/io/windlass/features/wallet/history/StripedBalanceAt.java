@@ -9,14 +9,16 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -49,55 +51,77 @@ public final class StripedBalanceAt implements Verb.Gathering<Wallets> {
     }
 
     @Override
-    public Question<Wallets> question(int index) {
-        return seeksTime ? this::seekTime : this::read;
-    }
-
-    private Finding<Wallets> seekTime(Wallets state, Moment now) {
-        PastMoment position = then.orElseThrow();
-        if (position.partition() != now.partition() || position.point() > now.sequence()) {
-            return new Finding.Found<>(PartitionParts.KEPT);
+    public BoundLookup<Wallets> question(int index) {
+        if (seeksTime) {
+            return new SeekTime(then.orElseThrow())
+                    .into(nanos -> time = Optional.of(new PastMoment(0, nanos, nanos)));
         }
-        return new Finding.Traced<>(
-                log -> {
-                    long nanos =
-                            position.point() == 0 ? 0 : log.moment(position.point()).timeNanos();
-                    time = Optional.of(new PastMoment(0, nanos, nanos));
-                    return rows -> new Finding.Found<>(PartitionParts.KEPT);
-                });
+        return new ReadStripe(tenant, accountId, then, time)
+                .into(
+                        found -> {
+                            found.part.ifPresent(parts::add);
+                            missing = found.missing.orElse(missing);
+                        });
     }
 
-    private Finding<Wallets> read(Wallets state, Moment now) {
-        Optional<PastMoment> own =
-                then.filter(moment -> moment.partition() == now.partition()).or(() -> time);
-        return unlessMissing(new BalanceAt(tenant, accountId, own, this::keep).ask(state, now));
-    }
-
-    /** A stripe that was not open yet adds nothing. */
-    private Finding<Wallets> unlessMissing(Finding<Wallets> finding) {
-        if (finding instanceof Finding.Traced<Wallets> traced) {
+    private record SeekTime(PastMoment position) implements Lookup<Wallets, Long> {
+        @Override
+        public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Long> found) {
+            if (position.partition() != now.partition() || position.point() > now.sequence()) {
+                return Lookup.done();
+            }
             return new Finding.Traced<>(
-                    log -> traced.trace().read(log).andThen(this::unlessMissing));
+                    log -> {
+                        long nanos =
+                                position.point() == 0
+                                        ? 0
+                                        : log.moment(position.point()).timeNanos();
+                        return rows -> Lookup.done(found, nanos);
+                    });
         }
-        if (finding instanceof Finding.Found<Wallets> found
-                && found.answer() instanceof Rejected no
-                && no.rejection().equals(WalletRejection.ACCOUNT_NOT_FOUND)) {
-            missing = no;
-            return new Finding.Found<>(PartitionParts.KEPT);
-        }
-        return finding;
     }
 
-    private Document keep(BalanceAt.Found found, Wallets state) {
-        StripeSum sum = StripeSum.of(found.account(), found.standing(), found.cut(), state);
-        StatementRow row = StatementRow.of(found.stop(), found.earlier());
-        parts.add(
-                new Part(
-                        sum,
-                        row.whole(accountId, sum.currency(), state),
-                        row.logged().moment(),
-                        found.earlier().map(stop -> stop.logged().moment())));
-        return sum;
+    /** A stripe, or the refusal of one that was not open yet, which adds nothing. */
+    private record Told(Optional<Part> part, Optional<Answer> missing) {}
+
+    private record ReadStripe(
+            int tenant, String accountId, Optional<PastMoment> then, Optional<PastMoment> time)
+            implements Lookup<Wallets, Told> {
+        @Override
+        public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Told> told) {
+            Optional<PastMoment> own =
+                    then.filter(moment -> moment.partition() == now.partition()).or(() -> time);
+            BalanceAt.Shown keep =
+                    (found, rows) -> {
+                        told.accept(new Told(Optional.of(part(found, rows)), Optional.empty()));
+                        return out -> {};
+                    };
+            return unlessMissing(new BalanceAt(tenant, accountId, own, keep).ask(state, now), told);
+        }
+
+        private static Finding<Wallets> unlessMissing(
+                Finding<Wallets> finding, Consumer<Told> told) {
+            if (finding instanceof Finding.Traced<Wallets> traced) {
+                return new Finding.Traced<>(
+                        log -> traced.trace().read(log).andThen(next -> unlessMissing(next, told)));
+            }
+            if (finding instanceof Finding.Found<Wallets> found
+                    && found.answer() instanceof Rejected no
+                    && no.rejection().equals(WalletRejection.ACCOUNT_NOT_FOUND)) {
+                return Lookup.done(told, new Told(Optional.empty(), Optional.of(no)));
+            }
+            return finding;
+        }
+
+        private Part part(BalanceAt.Found found, Wallets state) {
+            StripeSum sum = StripeSum.of(found.account(), found.standing(), found.cut(), state);
+            StatementRow row = StatementRow.of(found.stop(), found.earlier());
+            return new Part(
+                    sum,
+                    row.whole(accountId, sum.currency(), state),
+                    row.logged().moment(),
+                    found.earlier().map(stop -> stop.logged().moment()));
+        }
     }
 
     @Override

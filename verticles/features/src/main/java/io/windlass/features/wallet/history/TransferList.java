@@ -4,11 +4,13 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 
 /** Lists transfers, captures and legs from the log, oldest first. */
 public final class TransferList {
@@ -54,25 +57,8 @@ public final class TransferList {
         EventSelection wanted =
                 new EventSelection(
                         Set.of(), names(request.find(STATUS), account.isPresent() && id.isEmpty()));
-        Set<Integer> sources = wanted.sources();
         EventPage.Form form =
-                new EventPage.Form(
-                        "transfers",
-                        account.filter(any -> id.isEmpty() && wanted.isOnTrail()),
-                        type -> !sources.contains(type),
-                        (event, state) ->
-                                wanted.business(event, account, state).stream()
-                                        .map(one -> row(one, event.moment()))
-                                        .toList(),
-                        new EventPage.Search(
-                                from,
-                                to,
-                                event ->
-                                        id.isEmpty()
-                                                || TransactionIds.of(event)
-                                                        .map(CommandId::value)
-                                                        .equals(id),
-                                ROUNDS_MAX));
+                new Transfers(wanted, account, new EventPage.Search(from, to, id, ROUNDS_MAX));
         return Read.good(
                 new EventPage(
                         request.tenant(),
@@ -80,6 +66,32 @@ public final class TransferList {
                                 request, new EventCursor(EventCut.BEGINNING, Optional.empty())),
                         HistoryFields.limit(request),
                         form));
+    }
+
+    private record Transfers(
+            EventSelection wanted, Optional<String> account, EventPage.Search search)
+            implements EventPage.Form {
+        @Override
+        public String list() {
+            return "transfers";
+        }
+
+        @Override
+        public Optional<String> accountId() {
+            return account.filter(any -> search.transactionId().isEmpty() && wanted.isOnTrail());
+        }
+
+        @Override
+        public IntPredicate skipped() {
+            return wanted.skipped();
+        }
+
+        @Override
+        public List<EventRow> rows(LoggedEvents.Logged<Wallets> event, Wallets state) {
+            return wanted.business(event, account, state).stream()
+                    .map(one -> row(one, event.moment()))
+                    .toList();
+        }
     }
 
     /** The links of an account lead only to the money that has moved; refusals take a search. */
@@ -97,10 +109,10 @@ public final class TransferList {
         return new EventRow(
                 Optional.of(event.tenant()),
                 moment,
-                cut ->
-                        out -> {
-                            event.data().write(out);
-                            WalletDocuments.moment(out, moment);
-                        });
+                false,
+                out -> {
+                    event.data().write(out);
+                    WalletDocuments.moment(out, moment);
+                });
     }
 }

@@ -59,9 +59,9 @@ public record WantedPayment(
                 .orElseGet(this::payer);
     }
 
-    /** Whether the payer is striped without the edge knowing it yet. */
-    boolean isMisrouted(Wallets committed) {
-        return committed.stripes().has(payer()) && !Catalog.of(request).isStriped(payer());
+    /** Whether the payer is striped, as far as the edge knows. */
+    boolean isStriped() {
+        return Catalog.of(request).isStriped(payer());
     }
 
     boolean mayBeIn(int index, int partitions) {

@@ -3,21 +3,18 @@ package io.windlass.features.wallet.holds;
 import io.windlass.features.wallet.ledger.Amounts;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Finds the legs of a {@link HoldGroup} whose money a later leg spends in another partition. That
@@ -43,20 +40,27 @@ public final class Fundings {
      * @param first the number of the group's lowest partition
      */
     public Plan.Step<Wallets> find(int first, Function<List<HoldLeg>, Plan.Step<Wallets>> then) {
-        Hold[] found = new Hold[legs.size()];
-        Map<Integer, Question<Wallets>> questions = new TreeMap<>();
+        Map<Integer, List<Hold.Id>> wanted = new TreeMap<>();
         for (HoldLeg leg : legs) {
             if (leg.op() == HoldLeg.Op.CAPTURE) {
-                questions.put(
-                        leg.from().partition() - first, (state, now) -> read(state, now, found));
+                wanted.computeIfAbsent(leg.from().partition() - first, none -> new ArrayList<>())
+                        .add(leg.holdKey(tenant));
             }
         }
+        List<List<Hold>> found = new ArrayList<>();
+        Map<Integer, BoundLookup<Wallets>> questions = new TreeMap<>();
+        wanted.forEach(
+                (partition, ids) -> {
+                    List<Hold> own = new ArrayList<>();
+                    found.add(own);
+                    questions.put(partition, new FindHolds(ids).into(own::addAll));
+                });
         return new Plan.Ask<>(
                 questions,
                 Plan.ifAccepted(
                         () -> {
-                            Stream.of(found)
-                                    .filter(Objects::nonNull)
+                            found.stream()
+                                    .flatMap(List::stream)
                                     .forEach(hold -> holds.put(hold.id(), hold));
                             List<HoldLeg> all = new ArrayList<>();
                             for (HoldLeg leg : legs) {
@@ -70,18 +74,19 @@ public final class Fundings {
                         }));
     }
 
-    private Finding<Wallets> read(Wallets state, Moment now, Hold[] found) {
-        for (HoldLeg leg : legs) {
-            if (leg.op() == HoldLeg.Op.CAPTURE && leg.from().partition() == now.partition()) {
-                Hold.Id id = leg.holdKey(tenant);
-                found[leg.index()] =
-                        Holds.of(state)
-                                .find(id)
-                                .or(() -> Holds.of(state).claimOf(id).map(HoldClaim::hold))
-                                .orElse(null);
-            }
+    private record FindHolds(List<Hold.Id> ids) implements RowLookup<Wallets, List<Hold>> {
+        @Override
+        public List<Hold> read(Wallets state, Moment now) {
+            Holds holds = Holds.of(state);
+            return ids.stream()
+                    .flatMap(
+                            id ->
+                                    holds
+                                            .find(id)
+                                            .or(() -> holds.claimOf(id).map(HoldClaim::hold))
+                                            .stream())
+                    .toList();
         }
-        return new Finding.Found<>(Answer.done(out -> {}));
     }
 
     private boolean isSpent(HoldLeg leg, HoldLeg.Funding credit) {

@@ -7,7 +7,7 @@ import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.format.FormatFeature;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.table.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -93,8 +93,8 @@ public final class IdGuard {
     }
 
     private static Plan.Step<Wallets> ask(List<Looks> all, Supplier<Plan.Step<Wallets>> then) {
-        Map<Integer, Question<Wallets>> questions = new TreeMap<>();
-        all.forEach(looks -> questions.put(looks.index(), looks));
+        Map<Integer, BoundLookup<Wallets>> questions = new TreeMap<>();
+        all.forEach(looks -> questions.put(looks.index(), looks.question()));
         return new Plan.Ask<>(
                 questions,
                 Plan.ifAccepted(

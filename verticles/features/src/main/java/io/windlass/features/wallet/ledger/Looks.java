@@ -1,8 +1,8 @@
 package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The looks in one partition. Partitions run side by side, so the plan applies the findings. */
-final class Looks implements Question<Wallets> {
+final class Looks {
     private final int index;
     private final int first;
     private final List<Look> looks;
-    private final List<Runnable> findings = new ArrayList<>();
+    private List<Seen> findings = List.of();
 
     /** The looks of payers that may have ids without claims. */
     private final List<Look> older = new ArrayList<>();
@@ -26,35 +26,57 @@ final class Looks implements Question<Wallets> {
         this.looks = looks;
     }
 
-    @Override
-    public void need(Wallets committed) {
-        for (Look look : looks) {
-            committed.needId(look.payer.name(), look.watched.use.id().value());
-            IdClaim.complete(look.payer.name()).need(committed);
+    /**
+     * The state of an id in the partition of its payer.
+     *
+     * @param rival the sequence at which another request has taken it, or 0
+     * @param isKept whether the claim is stored
+     * @param isComplete whether all ids of the payer were claimed
+     */
+    private record Seen(long rival, boolean isKept, boolean isComplete) {}
+
+    private record FindClaims(List<IdClaim> claims) implements RowLookup<Wallets, List<Seen>> {
+        @Override
+        public void need(Wallets committed) {
+            for (IdClaim claim : claims) {
+                claim.need(committed);
+                IdClaim.complete(claim.scope()).need(committed);
+            }
+        }
+
+        @Override
+        public List<Seen> read(Wallets state, Moment now) {
+            return claims.stream()
+                    .map(
+                            claim ->
+                                    new Seen(
+                                            claim.rival(state),
+                                            claim.isKept(state),
+                                            IdClaim.complete(claim.scope()).isKept(state)))
+                    .toList();
         }
     }
 
-    @Override
-    public Finding<Wallets> ask(Wallets committed, Moment now) {
-        looks.forEach(look -> look(look, committed));
-        return new Finding.Found<>(IdGuard.DONE);
+    BoundLookup<Wallets> question() {
+        return new FindClaims(
+                        looks.stream()
+                                .map(look -> look.watched.use.claim(look.payer.name(), first))
+                                .toList())
+                .into(found -> findings = found);
     }
 
-    private void look(Look look, Wallets state) {
+    private void apply(Look look, Seen seen) {
         Watched watched = look.watched;
         Id128 name = look.payer.name();
-        IdClaim claim = watched.use.claim(name, first);
-        long sequence = claim.rival(state);
         boolean isOwn = index == watched.use.partition() && name.equals(watched.use.owner());
-        if (isOwn && sequence != 0) {
-            findings.add(() -> watched.isLeft = true);
-        } else if (sequence != 0) {
-            findings.add(
-                    () -> watched.rival = Optional.of(new IdGuard.Rival(index, name, sequence)));
-        } else if (claim.isKept(state)) {
-            findings.add(() -> watched.claimed.add(name));
+        if (isOwn && seen.rival != 0) {
+            watched.isLeft = true;
+        } else if (seen.rival != 0) {
+            watched.rival = Optional.of(new IdGuard.Rival(index, name, seen.rival));
+        } else if (seen.isKept) {
+            watched.claimed.add(name);
         }
-        if (look.payer.isStriped() && !IdClaim.complete(name).isKept(state)) {
+        if (look.payer.isStriped() && !seen.isComplete) {
             older.add(look);
         }
     }
@@ -68,7 +90,9 @@ final class Looks implements Question<Wallets> {
     }
 
     void applyFindings() {
-        findings.forEach(Runnable::run);
+        for (int i = 0; i < findings.size(); i++) {
+            apply(looks.get(i), findings.get(i));
+        }
     }
 
     record Look(Watched watched, IdUse.Payer payer) {}

@@ -7,9 +7,10 @@ import io.windlass.features.wallet.ledger.IdUse;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,12 +61,13 @@ final class StripedItems {
     private Plan.Step<Wallets> resolve(
             int partitions, int first, ObjIntConsumer<Answer> onRefused) {
         Id128[] payers = new Id128[items.size()];
-        Map<Integer, Question<Wallets>> questions = new TreeMap<>();
-        items.forEach(
-                item ->
-                        questions.computeIfAbsent(
-                                item.partition,
-                                partition -> (state, now) -> read(partition, state, payers)));
+        Map<Integer, List<Integer>> byPartition = new TreeMap<>();
+        for (int i = 0; i < payers.length; i++) {
+            byPartition.computeIfAbsent(items.get(i).partition, none -> new ArrayList<>()).add(i);
+        }
+        Map<Integer, BoundLookup<Wallets>> questions = new TreeMap<>();
+        byPartition.forEach(
+                (partition, indexes) -> questions.put(partition, findPayers(indexes, payers)));
         return new Plan.Ask<>(
                 questions,
                 answer -> {
@@ -87,21 +89,34 @@ final class StripedItems {
                 });
     }
 
-    private Finding<Wallets> read(int partition, Wallets state, Id128[] payers) {
-        for (int i = 0; i < payers.length; i++) {
-            Item item = items.get(i);
-            if (item.partition == partition
-                    && item.debit != item.credit
-                    && state.hasCurrency(item.currency)
-                    && isOwn(state, item.credit, state.credited())
-                    && isOwn(state, item.debit, state.debited())) {
-                payers[i] = state.debited().name();
-            }
-        }
-        return new Finding.Found<>(Answer.done(out -> {}));
+    private BoundLookup<Wallets> findPayers(List<Integer> indexes, Id128[] payers) {
+        return new FindPayers(tenant, indexes.stream().map(items::get).toList())
+                .into(
+                        found -> {
+                            for (int i = 0; i < found.size(); i++) {
+                                payers[indexes.get(i)] = found.get(i).orElse(null);
+                            }
+                        });
     }
 
-    private boolean isOwn(Wallets state, long handle, AccountView view) {
-        return state.view(state.stripes().local(handle), view) && view.tenant() == tenant;
+    private record FindPayers(int tenant, List<Item> items)
+            implements RowLookup<Wallets, List<Optional<Id128>>> {
+        @Override
+        public List<Optional<Id128>> read(Wallets state, Moment now) {
+            return items.stream().map(item -> payer(item, state)).toList();
+        }
+
+        private Optional<Id128> payer(Item item, Wallets state) {
+            return item.debit != item.credit
+                            && state.hasCurrency(item.currency)
+                            && isOwn(state, item.credit, state.credited())
+                            && isOwn(state, item.debit, state.debited())
+                    ? Optional.of(state.debited().name())
+                    : Optional.empty();
+        }
+
+        private boolean isOwn(Wallets state, long handle, AccountView view) {
+            return state.view(state.stripes().local(handle), view) && view.tenant() == tenant;
+        }
     }
 }

@@ -12,7 +12,10 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.rule.Moment;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The packed wallet messages of the binary protocol. */
 public final class WalletPacked {
@@ -39,8 +42,14 @@ public final class WalletPacked {
      */
     private static Verb.Inquiry<Wallets> handleOf(int tenant, String accountId) {
         return new Verb.Inquiry<>(
-                Route.of(tenant, accountId),
-                (state, now) -> new Finding.Found<>(handle(state, tenant, accountId)));
+                Route.of(tenant, accountId), new FindHandle(tenant, accountId).asQuestion());
+    }
+
+    private record FindHandle(int tenant, String accountId) implements Lookup<Wallets, Void> {
+        @Override
+        public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Void> found) {
+            return new Finding.Found<>(handle(state, tenant, accountId));
+        }
     }
 
     private static Answer handle(Wallets state, int tenant, String accountId) {

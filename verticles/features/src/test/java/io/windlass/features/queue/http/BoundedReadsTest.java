@@ -49,7 +49,7 @@ class BoundedReadsTest {
         List<Integer> pieces = Stream.generate(() -> shop.news(live).size()).limit(4).toList();
 
         assertEquals(
-                List.of(1_000, 1_000, 501, 0), pieces, "with the message that begins the stream");
+                List.of(1_001, 1_000, 500, 0), pieces, "with the message that begins the stream");
     }
 
     @Test

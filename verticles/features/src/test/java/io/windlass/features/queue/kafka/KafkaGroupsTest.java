@@ -11,6 +11,7 @@ import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.ReaderGroups.Committed;
@@ -32,7 +33,7 @@ class KafkaGroupsTest {
     private static final ByteBuffer BYTES = ByteBuffer.allocate(4);
     private static final int PATIENCE_MILLIS = 10_000;
 
-    private final KafkaBroker broker = new KafkaBroker(Unpacker.NONE);
+    private final KafkaBroker broker = new KafkaBroker(Unpacker.NONE, new NoTables());
     private final CalledFeature<Topics> queue =
             new CalledFeature<>(new QueueFeature(Unpacker.NONE));
     private final LiveRun<Topics> run = queue.live();

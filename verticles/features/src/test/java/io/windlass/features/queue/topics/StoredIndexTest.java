@@ -10,6 +10,7 @@ import io.windlass.features.queue.state.IndexNode;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.query.EventRange;
 import io.windlass.kernel.query.NeededEvents;
@@ -72,7 +73,7 @@ class StoredIndexTest {
                 new Broker.Wanted(new Broker.NamedPartition("orders", 0), 5, 1 << 20);
 
         Plans.run(
-                new KafkaBroker(Unpacker.NONE)
+                new KafkaBroker(Unpacker.NONE, new NoTables())
                         .fetch(
                                 0,
                                 List.of(wanted),

@@ -51,6 +51,13 @@ public interface Trails {
     /** Adds a step of a thing. */
     void add(Thing thing, Location step);
 
+    /**
+     * The store from which a thing's steps are read; empty while this node is still fetching them.
+     */
+    default Optional<Trails> of(Thing thing) {
+        return Optional.of(this);
+    }
+
     /** Deletes the steps of a thing up to a time. */
     void erase(Id128 thing, long untilNanos);
 

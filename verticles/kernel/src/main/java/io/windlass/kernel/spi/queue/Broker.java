@@ -95,8 +95,13 @@ public interface Broker<S> extends ReaderGroups<S> {
     Plan<S> fetch(
             int tenant, List<Wanted> wanted, FetchLimits limits, Consumer<List<Found>> receiver);
 
-    /** The route to the partition that stores a topic, or that coordinates a group. */
+    /**
+     * The route to the partition that decides the settings of a topic, or that coordinates a group.
+     */
     Route route(int tenant, String name);
+
+    /** The route to the partition that stores a partition of a topic. */
+    Route route(int tenant, NamedPartition lane);
 
     /** Looks up offsets by time; the offsets in {@code wanted} are ignored. */
     Plan<S> offsets(int tenant, List<TimedOffset> wanted, Consumer<List<TimedOffset>> receiver);

@@ -24,7 +24,7 @@ final class BrokerContract {
     private BrokerContract() {}
 
     static <S> void step(Feature<S> feature, LiveRun<S> live, Random random) {
-        feature.broker().ifPresent(broker -> step(broker, live, random));
+        feature.broker(new NoTables()).ifPresent(broker -> step(broker, live, random));
     }
 
     private static <S> void step(Broker<S> broker, LiveRun<S> live, Random random) {

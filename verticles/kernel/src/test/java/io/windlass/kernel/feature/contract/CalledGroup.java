@@ -2,6 +2,7 @@ package io.windlass.kernel.feature.contract;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
@@ -20,7 +21,22 @@ import java.util.stream.IntStream;
  *
  * @param partitions the partitions, ordered by number
  */
-public record CalledGroup<S>(Feature<S> feature, List<LiveRun<S>> partitions) {
+public record CalledGroup<S>(
+        Feature<S> feature, List<LiveRun<S>> partitions, boolean runsSpreadPlans) {
+    public CalledGroup(Feature<S> feature, List<LiveRun<S>> partitions) {
+        this(feature, partitions, false);
+    }
+
+    /** The same partitions, where an intent's plan takes the place of its command as on a node. */
+    public CalledGroup<S> withSpreadPlans() {
+        return new CalledGroup<>(feature, partitions, true);
+    }
+
+    /** The answer of a plan. */
+    public Answer run(Plan<S> plan) {
+        return Plans.run(plan.begin(partitions.size()), this, this::submit);
+    }
+
     /** Creates the feature in its initial state in {@code partitions} partitions. */
     public static <S> CalledGroup<S> of(Feature<S> feature, int partitions) {
         return new CalledGroup<>(
@@ -53,15 +69,18 @@ public record CalledGroup<S>(Feature<S> feature, List<LiveRun<S>> partitions) {
             return submit(good(submit.reader().read(request)));
         }
         if (verb instanceof Verb.Prepare<S> prepare) {
-            return Plans.run(good(prepare.reader().read(request)), partitions);
+            return run(good(prepare.reader().read(request)));
         }
         if (verb instanceof Verb.Run<S> run) {
-            return Plans.run(good(run.reader().read(request)), partitions);
+            return run(good(run.reader().read(request)));
         }
         return ask(good(((Verb.Ask<S>) verb).reader().read(request)));
     }
 
-    Answer submit(Verb.Intent<S> intent) {
+    public Answer submit(Verb.Intent<S> intent) {
+        if (runsSpreadPlans && intent.spread().isPresent()) {
+            return run(intent.spread().get().apply(1));
+        }
         LiveRun<S> first = at(intent.route());
         Answer answer = first.submit(intent.command());
         first.commitAll();

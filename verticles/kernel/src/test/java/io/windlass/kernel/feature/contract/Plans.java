@@ -3,7 +3,7 @@ package io.windlass.kernel.feature.contract;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.BoundLookup;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -47,7 +47,7 @@ public final class Plans {
         }
         Plan.Ask<S> ask = (Plan.Ask<S>) step;
         Answer answer = Answer.done(out -> {});
-        for (Map.Entry<Integer, Question<S>> one : ask.questions().entrySet()) {
+        for (Map.Entry<Integer, BoundLookup<S>> one : ask.questions().entrySet()) {
             if (answer instanceof Answer.Accepted) {
                 answer = partitions.get(one.getKey()).ask(one.getValue());
             }

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Follower;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Follower;
 import io.windlass.kernel.query.Watcher;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ final class WatchContract {
 
     private static <S> List<Document> news(LiveRun<S> live, Watcher<S> watcher) {
         if (watcher instanceof Follower<S> follower) {
-            live.ask(follower.question());
+            Plans.run(follower.next(), List.of(live));
             return follower.found();
         }
         List<Document> news = new ArrayList<>();

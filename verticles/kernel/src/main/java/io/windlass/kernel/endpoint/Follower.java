@@ -1,22 +1,20 @@
-package io.windlass.kernel.query;
+package io.windlass.kernel.endpoint;
 
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.query.Watcher;
 import java.util.List;
 
 /**
  * A watcher that reads its updates from the log by long polling instead of inspecting rows. Its
- * question runs on the partition's loop; its methods are called on the client's loop.
+ * methods are called on the client's loop.
  *
  * @param <S> the state of the feature
  */
 public interface Follower<S> extends Watcher<S> {
-    /**
-     * The question that fetches and buffers the next updates, waiting for a while if there are
-     * none.
-     */
-    Question<S> question();
+    /** The steps that fetch and buffer the next updates, waiting for a while if there are none. */
+    Plan<S> next();
 
-    /** Returns the updates that the last question buffered, each only once. */
+    /** Returns the buffered updates, each only once. */
     List<Document> found();
 
     @Override

@@ -1,0 +1,70 @@
+package io.windlass.server.systems;
+
+import io.vertx.core.Vertx;
+import io.windlass.edge.cluster.PeerLink;
+import io.windlass.edge.locations.PlacedTrails;
+import io.windlass.edge.locations.TrailHolders;
+import io.windlass.edge.locations.TrailMeters;
+import io.windlass.edge.locations.TrailPeers;
+import io.windlass.edge.locations.TrailStore;
+import io.windlass.edge.node.hosting.SystemClock;
+import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.server.config.GroupKind;
+import io.windlass.server.config.NodeConfig;
+import io.windlass.server.partitions.NodePartitions;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/** Wires the files of location histories to the nodes and the placement. */
+final class Histories {
+    private final NodeConfig config;
+    private final Vertx vertx;
+    private final IntFunction<ReplicaLink> links;
+    private final TrailMeters meters = new TrailMeters();
+    private volatile Optional<NodePartitions> partitions = Optional.empty();
+
+    Histories(NodeConfig config, Vertx vertx, IntFunction<ReplicaLink> links) {
+        this.config = config;
+        this.vertx = vertx;
+        this.links = links;
+    }
+
+    TrailMeters meters() {
+        return meters;
+    }
+
+    void follow(NodePartitions placed) {
+        partitions = Optional.of(placed);
+    }
+
+    private List<String> holders(int partition) {
+        return partitions.map(all -> FileHolders.of(all.cluster(), partition)).orElse(List.of());
+    }
+
+    PlacedTrails open(Path directory, int days, TrailStore.Room room) {
+        String node = config.peers().node();
+        List<String> others =
+                config.peers().names().stream().filter(name -> !name.equals(node)).toList();
+        List<Integer> numbers = List.copyOf(config.groups().of(GroupKind.LIVE).numbers());
+        TrailStore common =
+                new TrailStore(
+                        vertx,
+                        new SystemClock(),
+                        new TrailPeers(links.apply(PeerLink.LOCATIONS.number()), others),
+                        directory,
+                        days,
+                        room,
+                        meters);
+        TrailStore.Room share = () -> room.waitingBytes() / numbers.size();
+        return new PlacedTrails(
+                vertx,
+                common,
+                new TrailHolders(node, others, numbers, this::holders),
+                links.apply(PeerLink.PARTITION_LOCATIONS.number()),
+                directory,
+                (peers, own) ->
+                        new TrailStore(vertx, new SystemClock(), peers, own, days, share, meters));
+    }
+}

@@ -1,0 +1,29 @@
+package io.windlass.edge.locations;
+
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.spi.locations.Trails;
+import java.util.List;
+import java.util.function.IntFunction;
+
+/**
+ * The places of the partitions of users.
+ *
+ * @param self this node
+ * @param others all other nodes
+ * @param partitions their numbers, in order
+ * @param replicas the nodes that have a partition or are getting it; none without a placement
+ */
+public record TrailHolders(
+        String self,
+        List<String> others,
+        List<Integer> partitions,
+        IntFunction<List<String>> replicas) {
+    int of(Trails.Thing thing) {
+        return partitions.get(
+                Route.of(thing.tenant(), thing.name()).partition(partitions.size()).orElseThrow());
+    }
+
+    List<String> otherReplicas(int partition) {
+        return replicas.apply(partition).stream().filter(node -> !node.equals(self)).toList();
+    }
+}

@@ -1,0 +1,111 @@
+package io.windlass.edge.node.routing;
+
+import io.windlass.edge.cluster.relay.Origin;
+import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Freshness;
+import io.windlass.kernel.partition.Reply;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Serves one request to an endpoint or a page. It is served once more if this node's shared tables
+ * were behind, and relayed if it needs a replica that this node lacks. Used on the caller's loop.
+ */
+record CallRun<S>(
+        NodeService service,
+        Submissions submissions,
+        Feature<S> feature,
+        Verb<S> verb,
+        Request request,
+        Consumer<Reply> onReply) {
+    void start() {
+        attempt(
+                reply -> {
+                    if (SharedTable.STALE.equals(reply.answer())) {
+                        ReplyWay<Reply> way = callers().home(onReply);
+                        way.attempt(
+                                () ->
+                                        service.align(
+                                                feature,
+                                                callers().home(areAlike -> attempt(way), false)));
+                    } else {
+                        onReply.accept(reply);
+                    }
+                });
+    }
+
+    private ReplyMailboxes callers() {
+        return submissions.forwarding().callers();
+    }
+
+    private void attempt(Consumer<Reply> then) {
+        ReplyWay<Reply> end = callers().home(then);
+        ReplyWay<Reply> way =
+                callers()
+                        .home(
+                                reply -> {
+                                    if (NodeReplies.ELSEWHERE.equals(reply.answer())) {
+                                        end.attempt(() -> relay(reply, end));
+                                    } else {
+                                        end.accept(reply);
+                                    }
+                                });
+        way.attempt(() -> serve(way));
+    }
+
+    private void serve(ReplyWay<Reply> way) {
+        Questions questions = submissions.questions();
+        if (verb instanceof Verb.Submit<S> submit) {
+            submissions.submit(feature, submit.reader().read(request), way);
+        } else if (verb instanceof Verb.Ask<S> ask) {
+            questions.ask(feature, ask.reader().read(request), Freshness.of(request), way);
+        } else if (verb instanceof Verb.Prepare<S> prepare) {
+            submissions.run(feature, PlanRun.orRefusal(prepare.reader().read(request)), way);
+        } else if (verb instanceof Verb.Run<S> run) {
+            submissions.run(feature, PlanRun.orRefusal(run.reader().read(request)), way);
+        } else if (verb instanceof Verb.Watch<S> watch) {
+            questions.ask(
+                    feature,
+                    watch.reader().read(request).then(watching -> Read.good(watching.first())),
+                    Freshness.NEWEST,
+                    way);
+        } else if (verb instanceof Verb.AtDesk<S> atDesk) {
+            service.desks().ask(feature, atDesk, request, way);
+        } else {
+            questions.scan(feature, (Verb.Scan<S>) verb, request, way);
+        }
+    }
+
+    private void relay(Reply elsewhere, Consumer<Reply> then) {
+        Optional<Origin> origin = Origin.of(request);
+        if (origin.isEmpty()) {
+            then.accept(Reply.of(elsewhere.answer()));
+            return;
+        }
+        PartitionVerticle partition =
+                submissions
+                        .groups()
+                        .numbered(elsewhere.positions().get(0).partition())
+                        .orElseThrow();
+        var task =
+                new RelayTasks.Call<>(
+                        feature,
+                        origin.get(),
+                        verb instanceof Verb.Ask<S> || verb instanceof Verb.Watch<S>);
+        submissions
+                .questions()
+                .relay()
+                .get()
+                .of(
+                        partition,
+                        task,
+                        found -> then.accept(RelayTasks.Call.reply(found)),
+                        why -> then.accept(Reply.of(why)))
+                .start();
+    }
+}

@@ -1,0 +1,111 @@
+package io.windlass.features.leaderboard.spread;
+
+import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.core.LeaderboardDocuments.Header;
+import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.Members;
+import io.windlass.features.leaderboard.core.Player;
+import io.windlass.features.leaderboard.core.Season;
+import io.windlass.features.leaderboard.spread.SpreadQuery.Reader;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+
+/** The reads of one partition's part of a spread leaderboard. */
+final class SpreadReaders {
+    private SpreadReaders() {}
+
+    /** The best members, and the header of this part. */
+    record Best(Header header, List<Entry> entries) {}
+
+    record ReadBest(int limit) implements Reader<Best> {
+        @Override
+        public Best read(Leaderboards state, Leaderboard there) {
+            return new Best(Header.of(state, there), state.view().read(there, 0, limit));
+        }
+    }
+
+    /**
+     * A member and the partition that it is in.
+     *
+     * @param entry the member's points and partition-local rank
+     */
+    record Place(int partition, Entry entry, Player player) {}
+
+    /** The size of this part, and the place of a player in it. */
+    record Sought(int size, Optional<Place> place) {}
+
+    record FindPlayer(int partition, Player player) implements Reader<Sought> {
+        @Override
+        public Sought read(Leaderboards state, Leaderboard there) {
+            OptionalInt at = state.view().place(there, there.member(player));
+            return new Sought(
+                    state.view().size(there),
+                    at.isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(
+                                    new Place(
+                                            partition,
+                                            state.view().read(there, at.getAsInt(), 1).get(0),
+                                            player)));
+        }
+    }
+
+    record Around(List<Entry> before, List<Entry> behind) {}
+
+    /** On equal scores, members of lower partitions come first. */
+    record ReadAround(int partition, Place place, int each) implements Reader<Around> {
+        @Override
+        public Around read(Leaderboards state, Leaderboard there) {
+            Members members = new Members(state, Optional.of(there));
+            long score = place.entry().points().first();
+            int own = members.place(place.player().member()).orElse(-1);
+            int ahead = partition < place.partition() ? members.from(score) : members.above(score);
+            int from = own >= 0 ? own : ahead;
+            int first = Math.max(0, from - each);
+            return new Around(
+                    members.read(first, from - first),
+                    members.read(own >= 0 ? own + 1 : from, each));
+        }
+    }
+
+    record ReadAmong(List<Player> players) implements Reader<List<Entry>> {
+        @Override
+        public List<Entry> read(Leaderboards state, Leaderboard there) {
+            return state.view().among(there, players.stream().map(there::member).toList());
+        }
+    }
+
+    /** Seasons, and the number of members that this part has in each. */
+    record Sizes(List<Season> seasons, List<Integer> sizes) {}
+
+    /** Counts in the {@code known} seasons; without any, in the newest {@code limit}. */
+    record CountSeasons(List<Season> known, int limit) implements Reader<Sizes> {
+        @Override
+        public Sizes read(Leaderboards state, Leaderboard there) {
+            List<Season> seasons = known.isEmpty() ? state.seasons(there, limit) : known;
+            return new Sizes(
+                    seasons,
+                    seasons.stream()
+                            .map(
+                                    season ->
+                                            state.inSeason(there, season.ordinal())
+                                                    .map(state.view()::size)
+                                                    .orElse(0))
+                            .toList());
+        }
+    }
+
+    /** Counts the members above each score. */
+    record CountAbove(List<Long> scores) implements Reader<Map<Long, Long>> {
+        @Override
+        public Map<Long, Long> read(Leaderboards state, Leaderboard there) {
+            Map<Long, Long> above = new TreeMap<>();
+            scores.forEach(score -> above.put(score, (long) state.view().above(there, score)));
+            return above;
+        }
+    }
+}

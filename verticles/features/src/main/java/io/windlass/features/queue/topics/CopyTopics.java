@@ -1,0 +1,33 @@
+package io.windlass.features.queue.topics;
+
+import io.windlass.features.queue.state.FreeingCommand;
+import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.Spreads;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+
+/**
+ * Brings the copies of spread topics up to date. Their home has admitted the changes, and a refusal
+ * here would hold back its deletions too. Sent by the node, possibly more than once.
+ *
+ * @param home the index of the log that has made the changes
+ * @param log the index of the receiving log
+ */
+@Message(value = 0x081A, format = 3)
+public record CopyTopics(int home, int log, int logs, List<Spreads.Change> changes)
+        implements FreeingCommand {
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        return missing(state).isEmpty()
+                ? Outcome.answered(Logs.DONE)
+                : Outcome.logged(new TopicsCopied(this));
+    }
+
+    List<Spreads.Change> missing(Topics state) {
+        int copied = state.spreads.copiedFrom(home);
+        return changes.stream().filter(change -> change.number() > copied).toList();
+    }
+}

@@ -1,0 +1,166 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.ledger.WalletAccount;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+
+/** Reads the events of one partition for an {@link EventPage}. */
+record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
+        implements Lookup<Wallets, EventScan.Part> {
+    /** The maximum number of events scanned per page and partition. */
+    private static final int SKIPPED_MAX = 200_000;
+
+    /**
+     * The result of one partition.
+     *
+     * @param next the sequence after the last event read
+     * @param end the last sequence of the listing
+     */
+    record Part(int partition, List<Placed> rows, long next, long end) {}
+
+    /** A row, and how many rows of its event end with it; 0 if it is the last. */
+    record Placed(EventRow row, int count) {
+        Moment moment() {
+            return row.moment();
+        }
+    }
+
+    @Override
+    public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
+        int partition = now.partition();
+        long after = place.after().map(cut -> cut.sequence(partition)).orElse(now.sequence());
+        long end = place.end().map(cut -> cut.sequence(partition)).orElse(now.sequence());
+        long newest = Math.max(after + Math.min(1, seenRows(partition)), end);
+        if (newest > now.sequence()) {
+            return new Finding.Found<>(
+                    new Malformed(
+                            Malformed.UNKNOWN_POSITION,
+                            HistoryFields.FROM_CUT.name(),
+                            "there is no event at "
+                                    + now.position(newest)
+                                    + " yet: the newest is "
+                                    + now.position()));
+        }
+        Optional<WalletAccount> account =
+                form.accountId()
+                        .flatMap(id -> state.find(tenant, id))
+                        .filter(found -> found.lastSequence() > after);
+        if (after >= end || (form.accountId().isPresent() && account.isEmpty())) {
+            return Lookup.done(own, new Part(partition, List.of(), Math.max(after, end) + 1, end));
+        }
+        return new Finding.Traced<>(log -> read(own, log, account, after, end));
+    }
+
+    private int seenRows(int partition) {
+        return place.after().map(cut -> cut.rows(partition)).orElse(0);
+    }
+
+    /** Adds events from {@code first} on to {@code found}; returns the next sequence to read. */
+    private long scan(
+            LoggedEvents<Wallets> log,
+            long first,
+            long end,
+            List<LoggedEvents.Logged<Wallets>> found) {
+        IntPredicate isSkipped = form.skipped();
+        long next = first;
+        while (next <= end && found.size() < limit && next - first < SKIPPED_MAX) {
+            next =
+                    log.readOn(
+                            next,
+                            limit - found.size(),
+                            isSkipped,
+                            logged -> {
+                                if (form.search().mayMatch(logged.event())) {
+                                    found.add(logged);
+                                }
+                            });
+        }
+        return Math.min(next, end + 1);
+    }
+
+    /** Like {@link #scan}, along the links of one account, so that other events cost nothing. */
+    private long follow(
+            AccountTrail trail, long after, long end, List<LoggedEvents.Logged<Wallets>> found) {
+        Optional<AccountTrail.Stop> newest =
+                trail.until(end).filter(stop -> stop.sequence() > after);
+        if (newest.isEmpty()) {
+            return end + 1;
+        }
+        // Usually few events are new, and the event before them, which is on disk, is not needed.
+        if (collect(trail, newest.get(), after, found)) {
+            return end + 1;
+        }
+        found.clear();
+        long seen = trail.until(after).map(AccountTrail.Stop::version).orElse(0L);
+        AccountTrail.Stop last = trail.version(seen + limit);
+        collect(trail, last, after, found);
+        return last.sequence() + 1;
+    }
+
+    /** Adds a page of events back from {@code last}; false if it does not reach {@code after}. */
+    private boolean collect(
+            AccountTrail trail,
+            AccountTrail.Stop last,
+            long after,
+            List<LoggedEvents.Logged<Wallets>> found) {
+        IntPredicate isSkipped = form.skipped();
+        AccountTrail.Stop stop = last;
+        for (int count = 0; count < limit; count++) {
+            if (!isSkipped.test(stop.logged().event().type())) {
+                found.add(stop.logged());
+            }
+            if (stop.step().previous() <= after) {
+                return true;
+            }
+            stop = trail.before(stop);
+        }
+        return false;
+    }
+
+    private Function<Wallets, Finding<Wallets>> read(
+            Consumer<Part> own,
+            LoggedEvents<Wallets> log,
+            Optional<WalletAccount> account,
+            long after,
+            long end) {
+        List<LoggedEvents.Logged<Wallets>> found = new ArrayList<>();
+        EventPage.Search search = form.search();
+        long first =
+                search.fromNanos() == 0
+                        ? after
+                        : Math.max(after, log.until(search.fromNanos() - 1));
+        long last =
+                search.toNanos() == Long.MAX_VALUE
+                        ? end
+                        : Math.min(end, log.until(search.toNanos() - 1));
+        long next =
+                first >= last
+                        ? last + 1
+                        : account.map(one -> follow(new AccountTrail(log, one), first, last, found))
+                                .orElseGet(() -> scan(log, first + 1, last, found));
+        int partition = log.newest().partition();
+        return state -> {
+            List<Placed> rows = new ArrayList<>();
+            for (LoggedEvents.Logged<Wallets> logged : found) {
+                long sequence = logged.moment().sequence();
+                List<EventRow> all = sequence > last ? List.of() : form.rows(logged, state);
+                for (int i = sequence == after + 1 ? seenRows(partition) : 0; i < all.size(); i++) {
+                    if (all.get(i).isFor(tenant)) {
+                        rows.add(new Placed(all.get(i), (i + 1) % all.size()));
+                    }
+                }
+            }
+            return Lookup.done(own, new Part(partition, rows, next > last ? end + 1 : next, end));
+        };
+    }
+}

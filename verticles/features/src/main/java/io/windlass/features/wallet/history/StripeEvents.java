@@ -1,0 +1,141 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.history.AccountTrail.Stop;
+import io.windlass.features.wallet.ledger.AccountId;
+import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.WalletAccount;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.rule.Moment;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Reads the events of one stripe for a page of a {@link StripedStatement}. */
+record StripeEvents(AccountId account, StatementCursor place, int limit)
+        implements Lookup<Wallets, StripeEvents.Part> {
+    /** The bits of a cursor's position that hold the sequence. */
+    static final int SEQUENCE_BITS = 48;
+
+    /** Events that are read beside the rows of a page, since some of them move no money. */
+    private static final int SPARE_EVENTS = 64;
+
+    /** An event; {@code endsPage} if its stripe has further events that were not read. */
+    record Row(Moment moment, List<StatementRow.Line> lines, boolean endsPage) {}
+
+    /**
+     * The events of a stripe, and its balances at both ends of the statement and at the page's
+     * start.
+     */
+    record Part(
+            List<Row> rows,
+            Currency currency,
+            BigInteger opening,
+            BigInteger closing,
+            BigInteger balance,
+            long openedNanos,
+            long newestNanos) {}
+
+    @Override
+    public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> found) {
+        return state.find(account.name())
+                .<Finding<Wallets>>map(
+                        stripe ->
+                                new Finding.Traced<>(
+                                        log ->
+                                                read(log, stripe)
+                                                        .andThen(part -> Lookup.done(found, part))))
+                .orElseGet(Lookup::done);
+    }
+
+    private Function<Wallets, Part> read(LoggedEvents<Wallets> log, WalletAccount stripe) {
+        AccountTrail trail = new AccountTrail(log, stripe);
+        long begin = place.fromNanos() == 0 ? 0 : log.until(place.fromNanos() - 1);
+        long end = log.until(place.toNanos() - 1);
+        Optional<Stop> first = trail.until(begin);
+        Optional<Stop> last = trail.until(end);
+        Optional<Stop> border = trail.until(Math.max(begin, Math.min(end, border(log))));
+        long count = (long) limit + SPARE_EVENTS;
+        long from = version(border);
+        long to = version(place.descending() ? first : last);
+        List<StatementRow> events =
+                place.descending()
+                        ? events(trail, Math.max(to, from - count), from)
+                        : events(trail, from, Math.min(to, from + count));
+        Moment now = log.newest();
+        return state -> {
+            Currency currency = state.currency(stripe.profile().currency());
+            return new Part(
+                    rows(events, Math.abs(to - from) > count, currency, state, now),
+                    currency,
+                    posted(first),
+                    posted(last),
+                    posted(border),
+                    stripe.profile().openedAtNanos(),
+                    now.timeNanos());
+        };
+    }
+
+    /** The sequence of a partition's newest event that is older than the start of the page. */
+    private long border(LoggedEvents<Wallets> log) {
+        if (place.next() == 0) {
+            return place.descending() ? Long.MAX_VALUE : 0;
+        }
+        long partition = place.next() >>> SEQUENCE_BITS;
+        int here = log.newest().partition();
+        if (partition != here) {
+            return log.until(here < partition ? place.until() : place.until() - 1);
+        }
+        long sequence = place.next() & ((1L << SEQUENCE_BITS) - 1);
+        return place.descending() ? sequence - 1 : sequence;
+    }
+
+    /** The events with versions above {@code low} and up to {@code high}, the newest first. */
+    private static List<StatementRow> events(AccountTrail trail, long low, long high) {
+        List<StatementRow> events = new ArrayList<>();
+        Optional<Stop> stop = high > low ? Optional.of(trail.version(high)) : Optional.empty();
+        while (version(stop) > low) {
+            Optional<Stop> earlier = stop.filter(one -> one.version() > 1).map(trail::before);
+            events.add(StatementRow.of(stop.orElseThrow(), earlier));
+            stop = earlier;
+        }
+        return events;
+    }
+
+    private List<Row> rows(
+            List<StatementRow> events,
+            boolean hasMore,
+            Currency currency,
+            Wallets state,
+            Moment now) {
+        List<Row> rows = new ArrayList<>();
+        boolean isHome = !state.stripes().isAway(account.name(), now);
+        int farthest = place.descending() ? events.size() - 1 : 0;
+        for (int i = 0; i < events.size(); i++) {
+            StatementRow event = events.get(i);
+            List<StatementRow.Line> lines = new ArrayList<>();
+            if (isHome || event.version() > 1) {
+                lines.addAll(event.lines(account.text(), currency, state));
+            }
+            if (place.descending()) {
+                Collections.reverse(lines);
+            }
+            rows.add(new Row(event.logged().moment(), lines, hasMore && i == farthest));
+        }
+        return rows;
+    }
+
+    private static long version(Optional<Stop> stop) {
+        return stop.map(Stop::version).orElse(0L);
+    }
+
+    private static BigInteger posted(Optional<Stop> stop) {
+        return BigInteger.valueOf(stop.map(one -> one.step().posted()).orElse(0L));
+    }
+}
