@@ -32,4 +32,4 @@ groups:
     partitions: 3   # fixed at the first start, and the same on all nodes. Take at least as many as the
                     # cluster may ever have nodes; transfers work across partitions
   queue:
-    partitions: 3   # each node leads a third of each topic; the same on all nodes
+    partitions: 3   # each node leads a third of the topics; the same on all nodes

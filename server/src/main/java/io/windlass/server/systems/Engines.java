@@ -16,7 +16,6 @@ import io.windlass.kernel.partition.EventSink;
 import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.server.config.GroupKind;
-import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
 import java.util.List;
 import java.util.Optional;
@@ -48,8 +47,7 @@ public final class Engines {
         this.business =
                 config.businessEvents().map(settings -> KafkaSink.start(vertx, settings, true));
         this.redis = config.redis().map(settings -> RedisClient.start(vertx, settings));
-        this.queue =
-                QueueBackend.of(config.queue(), config.memory().pool(MemoryPart.BATCHES), vertx);
+        this.queue = QueueBackend.of(config, vertx);
         this.mirror = redis.map(RedisSink::new);
     }
 

@@ -6,7 +6,8 @@ import io.windlass.edge.kafkawire.RecordUnpacker;
 import io.windlass.features.queue.QueueFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.MemoryPool;
-import io.windlass.server.config.QueueConfig;
+import io.windlass.server.config.MemoryPart;
+import io.windlass.server.config.NodeConfig;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,11 +16,15 @@ import java.util.Optional;
  *
  * @param kafka empty if the node's own logs store them
  * @param batches the memory for decompressing and decoding batches
+ * @param spreads whether the partitions of new topics spread over the logs
  */
-public record QueueBackend(Optional<KafkaBackend> kafka, MemoryPool batches) {
-    static QueueBackend of(QueueConfig config, MemoryPool batches, Vertx vertx) {
+public record QueueBackend(Optional<KafkaBackend> kafka, MemoryPool batches, boolean spreads) {
+    /** Only a placed cluster spreads topics: the others promise that a send is atomic. */
+    static QueueBackend of(NodeConfig config, Vertx vertx) {
         return new QueueBackend(
-                config.backend().map(settings -> new KafkaBackend(vertx, settings)), batches);
+                config.queue().backend().map(settings -> new KafkaBackend(vertx, settings)),
+                config.memory().pool(MemoryPart.BATCHES),
+                config.peers().placement().replicas() > 0);
     }
 
     /** Returns {@code features} with this store as the queue's back end. */
@@ -31,7 +36,7 @@ public record QueueBackend(Optional<KafkaBackend> kafka, MemoryPool batches) {
         if (!(feature instanceof QueueFeature)) {
             return feature;
         }
-        QueueFeature queue = new QueueFeature(new RecordUnpacker(batches));
+        QueueFeature queue = new QueueFeature(new RecordUnpacker(batches), spreads);
         return kafka.map(queue::backedBy).orElse(queue);
     }
 

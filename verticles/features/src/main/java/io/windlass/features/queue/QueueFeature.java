@@ -147,14 +147,26 @@ public final class QueueFeature implements Feature<Topics> {
                     CopiesConfirmed.class);
 
     private final Unpacker unpacker;
+    private final boolean spreads;
     private final List<Endpoint<Topics>> endpoints;
 
     /** Creates the feature; {@code unpacker} decompresses Kafka's batches. */
     public QueueFeature(Unpacker unpacker) {
+        this(unpacker, false);
+    }
+
+    /**
+     * Creates the feature.
+     *
+     * @param spreads whether the partitions of a new topic spread over the logs. A request with
+     *     messages for several of them is then not atomic.
+     */
+    public QueueFeature(Unpacker unpacker, boolean spreads) {
         this.unpacker = unpacker;
+        this.spreads = spreads;
         this.endpoints =
                 Stream.of(
-                                TopicEndpoints.all(unpacker),
+                                TopicEndpoints.all(unpacker, spreads),
                                 GroupEndpoints.all(unpacker),
                                 LetterEndpoints.all(unpacker))
                         .flatMap(List::stream)
@@ -163,6 +175,7 @@ public final class QueueFeature implements Feature<Topics> {
 
     private QueueFeature(Unpacker unpacker, List<Endpoint<Topics>> endpoints) {
         this.unpacker = unpacker;
+        this.spreads = false;
         this.endpoints = endpoints;
     }
 
@@ -238,7 +251,7 @@ public final class QueueFeature implements Feature<Topics> {
 
     @Override
     public Optional<Broker<Topics>> broker(SharedTable.Source tables) {
-        return Optional.of(new KafkaBroker(unpacker, tables));
+        return Optional.of(new KafkaBroker(unpacker, tables, spreads));
     }
 
     @Override

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
 class SpreadTopicsTest {
     private static final Topic.Id ID = new Topic.Id(0, "orders");
 
-    private final CalledGroup<Topics> plain = CalledGroup.of(new QueueFeature(Unpacker.NONE), 3);
+    private final CalledGroup<Topics> plain =
+            CalledGroup.of(new QueueFeature(Unpacker.NONE, true), 3);
     private final CalledGroup<Topics> queue = plain.withSpreadPlans();
 
     @BeforeEach
@@ -51,6 +52,20 @@ class SpreadTopicsTest {
         assertEquals(List.of("5", "0", "1", "5"), values(send(5, 0, 1, 5), "partition"));
         assertEquals(List.of("1", "1", "0", "0", "0", "2"), ends());
         assertEquals(List.of("orders"), values(queue.call("GET /v1/topics"), "topic"));
+    }
+
+    @Test
+    void withoutPlacementATopicStaysInOneLogSoThatASendIsOneEvent() {
+        CalledGroup<Topics> whole =
+                CalledGroup.of(new QueueFeature(Unpacker.NONE), 3).withSpreadPlans();
+        whole.call("PUT /v1/topics/{topic}", "topic", "orders", "partitions", 3L);
+        List<?> messages =
+                LongStream.range(0, 3).mapToObj(one -> Map.of("partition", one)).toList();
+        whole.call("POST /v1/topics/{topic}/messages", "topic", "orders", "messages", messages);
+
+        assertEquals(
+                List.of(0, 0, 2),
+                whole.partitions().stream().map(log -> log.log().size()).sorted().toList());
     }
 
     @Test

@@ -36,9 +36,9 @@ public final class TopicEndpoints {
 
     private TopicEndpoints() {}
 
-    public static List<Endpoint<Topics>> all(Unpacker unpacker) {
+    public static List<Endpoint<Topics>> all(Unpacker unpacker, boolean spreads) {
         return List.of(
-                change(),
+                change(spreads),
                 get(802, TOPIC, READ, "Describes a topic").asks(ShowTopic.class, Topic.class),
                 Endpoints.gathers(
                         get(803, ALL_PATH, READ, "Lists the topics"),
@@ -60,7 +60,7 @@ public final class TopicEndpoints {
                 live(unpacker));
     }
 
-    private static Endpoint<Topics> change() {
+    private static Endpoint<Topics> change(boolean spreads) {
         RecordRequest<PutTopic> form = RecordRequest.of(PutTopic.class, Endpoint.Method.PUT, TOPIC);
         return new Endpoint<>(
                 801,
@@ -73,7 +73,7 @@ public final class TopicEndpoints {
                 new Verb.Prepare<>(
                         RecordEndpoint.result(Topic.class),
                         List.of(Success.DONE, Success.CREATED),
-                        request -> Read.good(TopicChange.of(form, request).preparation())));
+                        request -> Read.good(TopicChange.of(form, request).preparation(spreads))));
     }
 
     private static Endpoint<Topics> remove() {

@@ -31,9 +31,16 @@ import java.util.stream.Stream;
 public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
 
     private final Unpacker unpacker;
+    private final boolean spreads;
 
     public KafkaBroker(Unpacker unpacker, SharedTable.Source tables) {
+        this(unpacker, tables, false);
+    }
+
+    /** Creates the broker; {@code spreads} tells whether new topics spread over the logs. */
+    public KafkaBroker(Unpacker unpacker, SharedTable.Source tables, boolean spreads) {
         super(tables);
+        this.spreads = spreads;
         this.unpacker = unpacker;
     }
 
@@ -82,7 +89,8 @@ public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
                 Topic.Retention.of(
                         retentionMillis.orElse(Topic.Retention.USUAL.millis()), retentionBytes);
         return TopicPlans.put(
-                new PutTopic(new Topic.Id(tenant, topic), partitions, retention, Optional.empty()));
+                new PutTopic(new Topic.Id(tenant, topic), partitions, retention, Optional.empty()),
+                spreads);
     }
 
     @Override

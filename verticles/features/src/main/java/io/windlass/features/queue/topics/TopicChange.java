@@ -37,7 +37,7 @@ public record TopicChange(PutTopic wanted, boolean namesHours, boolean namesByte
     }
 
     /** Reads the topic, then changes it. */
-    public Verb.Preparation<Topics> preparation() {
+    public Verb.Preparation<Topics> preparation(boolean spreads) {
         List<Topic.Retention> now = new ArrayList<>();
         BoundLookup<Topics> read =
                 new FindTopic(wanted.id())
@@ -47,6 +47,6 @@ public record TopicChange(PutTopic wanted, boolean namesHours, boolean namesByte
                                                 one -> now.add(one.topic().terms().retention())));
         return new Verb.Preparation<>(
                 new Verb.Inquiry<>(wanted.id().route(), read),
-                () -> TopicPlans.put(over(now.stream().findFirst())));
+                () -> TopicPlans.put(over(now.stream().findFirst()), spreads));
     }
 }

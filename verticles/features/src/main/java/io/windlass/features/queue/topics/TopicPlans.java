@@ -29,9 +29,19 @@ public final class TopicPlans {
 
     private TopicPlans() {}
 
-    /** Creates or changes a topic. During an upgrade a new one stays in its home. */
-    public static Verb.Intent<Topics> put(PutTopic put) {
-        return intent(put.id(), put, logs -> spread(put, logs));
+    /**
+     * Creates or changes a topic.
+     *
+     * @param spreads whether a new topic spreads over the logs; during an upgrade none does
+     */
+    public static Verb.Intent<Topics> put(PutTopic put, boolean spreads) {
+        return intent(
+                put.id(),
+                put,
+                logs ->
+                        spreads
+                                ? spread(put, logs)
+                                : execute(put.id(), put, answer -> whenCopied(put.id(), answer)));
     }
 
     private static Plan.Step<Topics> spread(PutTopic put, int logs) {
