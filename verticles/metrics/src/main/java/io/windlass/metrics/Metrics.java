@@ -130,6 +130,11 @@ public final class Metrics {
         return queries;
     }
 
+    /** Whether this node keeps the samples and has caught up. Any thread. */
+    public boolean hasAllSamples() {
+        return holding.hasAll();
+    }
+
     /** The resource for lack of which samples or new series are refused, if any. Any thread. */
     public Optional<Shortage> shortage() {
         SampleRoom room = stores.room();
@@ -140,7 +145,7 @@ public final class Metrics {
 
     /** Registers the meters of the store. */
     public void register(MeterRegistry registry) {
-        new SampleMeters(registry, stores).register(write, onward.forwarding());
+        new SampleMeters(registry, stores).register(write, onward.forwarding(), holding);
     }
 
     /** The HTTP endpoints of metrics. */

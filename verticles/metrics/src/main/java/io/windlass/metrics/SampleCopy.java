@@ -3,6 +3,7 @@ package io.windlass.metrics;
 import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.metrics.remote.SampleHolding;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -17,6 +18,9 @@ import java.util.Map;
 public final class SampleCopy {
     /** The directory of all stores in a data directory; each has one with its tenant's number. */
     public static final String DIRECTORY = "metrics";
+
+    /** The file in it that says that the node lacks samples of others. */
+    public static final String PARTIAL = SampleHolding.PARTIAL;
 
     private static final int ATTEMPTS = 10;
     private static final int BLOCK_BYTES = 1 << 20;

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.remote.SampleForwarding;
+import io.windlass.metrics.remote.SampleHolding;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.util.Optional;
@@ -20,7 +21,10 @@ final class SampleMeters {
         this.stores = stores;
     }
 
-    void register(RemoteWrite write, Optional<SampleForwarding> forwarding) {
+    void register(RemoteWrite write, Optional<SampleForwarding> forwarding, SampleHolding holding) {
+        Gauge.builder("windlass.samples.catching.up", holding, node -> node.isCatchingUp() ? 1 : 0)
+                .description("1 while this node fetches samples that it has missed")
+                .register(registry);
         gauge("series", "Active series of all tenants", one -> one.cardinality().series());
         gauge(
                 "ended.series",

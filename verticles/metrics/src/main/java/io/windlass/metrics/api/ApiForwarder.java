@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Forwards API requests to the leader, to a node that has the samples, or to all nodes.
@@ -37,6 +38,8 @@ public final class ApiForwarder {
     private static final int ANSWER_BYTES_MAX = 12 << 20;
     private static final int WAITING_BYTES_MAX = 16 << 20;
     private static final int PATIENCE_SECONDS = 5;
+    private static final int PAUSE_MILLIS = 50;
+    private static final int CATCH_UP_PAUSES = 100;
 
     /** Longer than any query may run. */
     private static final int QUERY_SECONDS = 150;
@@ -86,7 +89,23 @@ public final class ApiForwarder {
     ApiHandler.Call byHolder(String name, Workers pool, ApiHandler.Call own) {
         pools.put(name, pool);
         calls.put(name, asked -> holding.hasAll() ? own.answer(asked) : NOT_HERE);
-        return asked -> holding.hasAll() ? own.answer(asked) : askHolders(name, asked);
+        return asked -> {
+            // After a start of all nodes, none has all samples for a moment.
+            for (int left = CATCH_UP_PAUSES; left > 0 && !holding.hasAll(); left--) {
+                Optional<ApiAnswer> answer = askAny(holding.complete(), name, asked);
+                if (answer.isPresent()) {
+                    return answer.get();
+                }
+                if (holding.isLastResort() && !holding.isStarting()) {
+                    break;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
+            }
+            if (!holding.isLastResort()) {
+                throw noHolder();
+            }
+            return own.answer(asked);
+        };
     }
 
     /**
@@ -96,20 +115,28 @@ public final class ApiForwarder {
     ApiHandler.Call toHolder(String name, Workers pool, ApiHandler.Call own) {
         pools.put(name, pool);
         calls.put(name, asked -> holding.isHolder() ? own.answer(asked) : NOT_HERE);
-        return asked -> holding.isHolder() ? own.answer(asked) : askHolders(name, asked);
+        return asked ->
+                holding.isHolder()
+                        ? own.answer(asked)
+                        : askAny(nodes.placed().get(), name, asked)
+                                .orElseThrow(ApiForwarder::noHolder);
     }
 
-    private ApiAnswer askHolders(String name, ApiRequest asked) {
-        for (String node : nodes.placed().get()) {
+    private Optional<ApiAnswer> askAny(List<String> holders, String name, ApiRequest asked) {
+        for (String node : holders) {
             Optional<ApiAnswer> answer =
                     node.equals(nodes.node())
                             ? Optional.empty()
                             : ask(node, name, asked, QUERY_SECONDS);
             if (answer.filter(one -> one.status() != NOT_HERE.status()).isPresent()) {
-                return answer.get();
+                return answer;
             }
         }
-        throw QueryException.timeout("no node with all samples has answered: try again");
+        return Optional.empty();
+    }
+
+    private static QueryException noHolder() {
+        return QueryException.timeout("no node with all samples has answered: try again");
     }
 
     /** A call that each node carries out. */

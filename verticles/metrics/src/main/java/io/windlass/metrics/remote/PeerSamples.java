@@ -1,19 +1,21 @@
 package io.windlass.metrics.remote;
 
+import io.windlass.metrics.tsdb.StorePage;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Tracks the samples from one other node, and which of them are missing here. Used by one thread at
  * a time.
  *
- * <p>Messages are numbered. After a gap, or a restart of the other node, all samples since the last
- * message are requested, series by series; duplicates do no harm.
+ * <p>Messages are numbered. After a gap, or a restart of the other node, all samples that have
+ * arrived there since the last message are requested, page by page; duplicates do no harm.
  *
  * <p>A killed node may have lost samples that reached only some of the other nodes. When it falls
  * silent or returns, those nodes request the samples from each other.
  */
 final class PeerSamples {
-    /** Missing samples may have timestamps up to this long before their arrival. */
+    /** Covers the difference between the clocks of two nodes, and what a crash has lost here. */
     private static final long LATE_MILLIS = 600_000;
 
     private static final long PATIENCE_MILLIS = 10_000;
@@ -34,28 +36,26 @@ final class PeerSamples {
 
     private boolean isSilent;
 
-    /**
-     * The progress of a request for missing samples.
-     *
-     * @param fromMillis the time from which samples are missing
-     * @param tenant the tenant whose samples come next
-     * @param series the number of the last series received
-     */
-    record Place(long fromMillis, int tenant, int series) {}
+    /** Whether this node was away, as opposed to the peer, and has not caught up. */
+    private boolean isBehind;
+
+    private boolean hasAll;
+    private long confirmedStart;
 
     /**
      * Creates the state before any message.
      *
-     * @param newestMillis the time of the newest sample on this node
+     * @param fetchedMillis the time before which this node has the peer's samples
      */
-    PeerSamples(long newestMillis) {
-        this.heardAt = newestMillis;
+    PeerSamples(long fetchedMillis) {
+        this.heardAt = fetchedMillis;
     }
 
     /** Records a message from the peer. */
     void added(long ofStart, long number, long nowMillis) {
         if (ofStart != start || number != next) {
             missing(oldest());
+            isBehind |= start == 0 || ofStart == start;
         }
         if (ofStart != start && start != 0 && !isSilent) {
             lost = Optional.of(oldest());
@@ -94,10 +94,48 @@ final class PeerSamples {
         return asked.isEmpty() && missing.isEmpty();
     }
 
+    boolean isHeard() {
+        return start != 0;
+    }
+
+    boolean isBehind() {
+        return isBehind;
+    }
+
+    /** The time before which this node has all of the peer's samples. */
+    long fetchedMillis() {
+        return Stream.concat(missing.stream(), asked.map(Place::fromMillis).stream())
+                .map(from -> from == 0 ? 0 : from + LATE_MILLIS)
+                .reduce(heardAt, Math::min);
+    }
+
+    /** The start of the peer's process if this node has all its samples, else 0. */
+    long completeStart() {
+        return isComplete() ? start : 0;
+    }
+
+    /** Records the state that the peer reports; see {@link #completeStart}. */
+    void reported(boolean ofHasAll, long ofStart) {
+        hasAll = ofHasAll;
+        confirmedStart = ofStart;
+    }
+
+    /** Whether the peer says that it has the samples of all nodes. */
+    boolean hasAll() {
+        return hasAll;
+    }
+
+    /** Whether the peer has all samples, also those of this node's process. */
+    boolean hasAllOf(long ownStart) {
+        return hasAll && confirmedStart == ownStart;
+    }
+
     /** The next request to the peer, if one is due. */
     Optional<Place> question(long nowMillis) {
         if (asked.isEmpty() && missing.isPresent()) {
-            asked = Optional.of(new Place(missing.get(), Integer.MIN_VALUE, 0));
+            asked =
+                    Optional.of(
+                            new Place(missing.get(), Integer.MIN_VALUE, StorePage.Cursor.FIRST));
             missing = Optional.empty();
             askedAt = nowMillis - PATIENCE_MILLIS;
         }
@@ -116,6 +154,7 @@ final class PeerSamples {
     void found(Place place, Optional<Place> next, long nowMillis) {
         if (asked.equals(Optional.of(place))) {
             asked = next;
+            isBehind &= !isComplete();
             askedAt = nowMillis - PATIENCE_MILLIS;
         }
     }

@@ -56,12 +56,16 @@ public final class ReplicationWorker {
         }
         ReplicaLink link = nodes.links().apply(PeerLink.SAMPLES.number());
         return workers.executeBlocking(
-                        () -> new SampleReplication(link, nodes.others(), stores, clock))
+                        () -> {
+                            SampleReplication copies =
+                                    new SampleReplication(link, holding, stores, clock);
+                            copies.begin();
+                            return copies;
+                        })
                 .map(
                         copies -> {
-                            copies.sendOnlyTo(nodes::holds);
                             link.open((node, message) -> received(copies, node, message));
-                            vertx.setPeriodic(TURN_MILLIS, timer -> turn(copies));
+                            vertx.setPeriodic(0, TURN_MILLIS, timer -> turn(copies));
                             return null;
                         });
     }
@@ -70,12 +74,7 @@ public final class ReplicationWorker {
         if (!isStopped && isTurning.compareAndSet(false, true)) {
             workers.executeBlocking(
                             () -> {
-                                holding.turn(copies);
-                                if (holding.isHolder()) {
-                                    copies.turn();
-                                } else {
-                                    copies.beat();
-                                }
+                                copies.turn();
                                 return null;
                             },
                             false)

@@ -1,23 +1,33 @@
 package io.windlass.metrics.remote;
 
+import io.windlass.metrics.tsdb.SampleStores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * Knows whether this node has all samples. A node that does not keep them leaves a file that says
- * so, and removes it when it has become a holder and has fetched them. Any thread.
+ * Knows whether this node has all samples. A node that does not keep them, or starts on an empty
+ * disk, leaves a file that says so, and removes it when it has fetched them. Any thread.
  */
 public final class SampleHolding {
+    /** The name of that file in the directory of the samples. */
+    public static final String PARTIAL = "partial";
+
     private final ClusterPeers nodes;
     private final Path marker;
+    private volatile Optional<SampleReplication> replication = Optional.empty();
     private volatile boolean isPartial;
+    private boolean isMarked;
+    private boolean hasDropped;
 
-    /** Reads the state from the directory of the samples. */
+    /** Reads the state from the directory of the samples, before any store makes it. */
     public SampleHolding(ClusterPeers nodes, Path directory) {
         this.nodes = nodes;
-        this.marker = directory.resolve("partial");
-        this.isPartial = Files.exists(marker);
+        this.marker = directory.resolve(PARTIAL);
+        this.isMarked = Files.exists(marker);
+        this.isPartial = isMarked || (!nodes.others().isEmpty() && !Files.exists(directory));
     }
 
     public ClusterPeers nodes() {
@@ -29,23 +39,69 @@ public final class SampleHolding {
         return nodes.holds(nodes.node());
     }
 
-    /** Whether this node may answer queries. */
+    boolean isPartial() {
+        return isPartial && !nodes.others().isEmpty();
+    }
+
+    /** Whether this node has just started, and may catch up in a moment. */
+    public boolean isStarting() {
+        return isCatchingUp() && replication.orElseThrow().isStarting();
+    }
+
+    /** Whether this node is fetching samples that it has missed from a node that answers. */
+    public boolean isCatchingUp() {
+        return isHolder() && replication.map(SampleReplication::isBehind).orElse(false);
+    }
+
+    /** Whether this node has all samples that it can know of. */
     public boolean hasAll() {
-        return !isPartial && isHolder();
+        return isHolder() && !isPartial() && !isCatchingUp();
+    }
+
+    /**
+     * Whether this node answers queries when no node has all samples. A replica that has just moved
+     * in does not.
+     */
+    public boolean isLastResort() {
+        return isHolder() && (!isPartial() || nodes.placed().get().isEmpty());
+    }
+
+    /** The other nodes that answer, and say that they have all samples. */
+    public List<String> complete() {
+        return replication.map(SampleReplication::complete).orElse(List.of());
+    }
+
+    /** Called once, before the first turn. */
+    void follow(SampleReplication copies) throws IOException {
+        replication = Optional.of(copies);
+        mark(isPartial);
     }
 
     /** Follows the placement. Called every second, by one worker at a time. */
-    void turn(SampleReplication copies) throws IOException {
-        if (!isHolder()) {
-            copies.stopFetching();
-            if (!isPartial) {
-                Files.createDirectories(marker.getParent());
-                Files.write(marker, new byte[0]);
-                isPartial = true;
-            }
-        } else if (isPartial && copies.fetchAll()) {
-            Files.deleteIfExists(marker);
-            isPartial = false;
+    void turn(SampleReplication copies, SampleStores stores) throws IOException {
+        if (isHolder()) {
+            hasDropped = false;
+            mark(isPartial && !copies.fetchAll());
+            return;
         }
+        copies.stopFetching();
+        mark(true);
+        if (!hasDropped && copies.isHandedOver()) {
+            for (int tenant : stores.tenants()) {
+                stores.of(tenant).delete(List.of(), Long.MIN_VALUE, Long.MAX_VALUE);
+            }
+            hasDropped = true;
+        }
+    }
+
+    private void mark(boolean next) throws IOException {
+        isPartial = next;
+        if (next && !isMarked) {
+            Files.createDirectories(marker.getParent());
+            Files.write(marker, new byte[0]);
+        } else if (!next && isMarked) {
+            Files.deleteIfExists(marker);
+        }
+        isMarked = next;
     }
 }

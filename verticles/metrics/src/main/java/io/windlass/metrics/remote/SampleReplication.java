@@ -3,20 +3,23 @@ package io.windlass.metrics.remote;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.ports.ReplicaLink;
-import io.windlass.metrics.remote.PeerSamples.Place;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
 import io.windlass.metrics.tsdb.StoreCopy;
+import io.windlass.metrics.tsdb.StorePage;
+import io.windlass.metrics.tsdb.StorePage.Cursor;
 import io.windlass.metrics.tsdb.WriteRequest;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 
 /**
  * Keeps the same samples on all holders: each node sends them what it has added, and they ask for
@@ -24,9 +27,12 @@ import java.util.function.Predicate;
  *
  * <pre>
  *   added    0 u8 | start u64 | number u64 | tenant u32 | samples     none: a sign of life
- *   wanted   1 u8 | place
- *   found    2 u8 | place | the next place | samples         series -1: there is no next
- *   place    from i64 | tenant u32 | series u32
+ *   wanted   1 u8 | place | cursor                  14b101a8 sends and reads no cursor
+ *   found    2 u8 | place | the next place | tenant u32 | samples     from and to 14b101a8
+ *   page     3 u8 | place | cursor | the next place | its cursor | tenant u32 | {@link StorePage}
+ *   state    4 u8 | has all u8 | the start of the receiver if it has all its samples u64
+ *   place    from i64 | tenant u32 | series u32     series -1: there is no next
+ *   cursor   day i64 | time of day u32
  *   samples  a message of remote_write, compressed
  * </pre>
  *
@@ -38,41 +44,75 @@ public final class SampleReplication {
     private static final int ADDED = 0;
     private static final int WANTED = 1;
     private static final int FOUND = 2;
-    private static final int NONE = -1;
+    private static final int PAGE = 3;
+    private static final int STATE = 4;
     private static final int HEAD_BYTES = 64;
+    private static final String FETCHED = "fetched";
+    private static final long SAVE_MILLIS = 60_000;
+
+    /** The time in which a node that runs is heard after the start of this one. */
+    private static final long GREETING_MILLIS = 3_000;
+
+    private static final long STARTING_MILLIS = 30_000;
 
     private final ReplicaLink link;
     private final List<String> others;
+    private final SampleHolding holding;
     private final SampleStores stores;
     private final LongSupplier clock;
     private final long start;
-    private final Map<String, PeerSamples> arrivals = new HashMap<>();
+    private final long newest;
+    private final Map<String, Long> fetched;
+    private final Map<String, PeerSamples> arrivals = new ConcurrentHashMap<>();
     private long number;
-    private volatile Predicate<String> isHolder = node -> true;
+    private long savedAt;
     private boolean isFetching;
 
     /**
-     * Replicates between this node and others.
+     * Replicates between this node and the others.
      *
-     * @param others their names
      * @param clock milliseconds since 1970
      */
     public SampleReplication(
-            ReplicaLink link, List<String> others, SampleStores stores, LongSupplier clock)
+            ReplicaLink link, SampleHolding holding, SampleStores stores, LongSupplier clock)
             throws IOException {
         this.link = link;
-        this.others = others;
+        this.others = holding.nodes().others();
+        this.holding = holding;
         this.stores = stores;
         this.clock = clock;
         this.start = clock.getAsLong();
-        long newest = 0;
+        long last = 0;
         for (int tenant : stores.tenants()) {
-            newest = Math.max(newest, stores.of(tenant).newest());
+            last = Math.max(last, stores.of(tenant).newest());
         }
-        for (String node : others) {
-            arrivals.put(node, new PeerSamples(newest));
-        }
+        this.newest = Math.min(start, last);
+        this.fetched = FetchedTimes.read(stores.directory().resolve(FETCHED));
+    }
+
+    /** Begins to send what is added here. */
+    void begin() throws IOException {
         stores.whenAdded(this::added);
+        holding.follow(this);
+    }
+
+    /** Runs {@code work} on the state of one other node, under its lock. */
+    private <T> T of(String node, Function<PeerSamples, T> work) {
+        PeerSamples arrival =
+                arrivals.computeIfAbsent(
+                        node, name -> new PeerSamples(fetched.getOrDefault(name, newest)));
+        synchronized (arrival) {
+            return work.apply(arrival);
+        }
+    }
+
+    private void tell(String node, Consumer<PeerSamples> news) {
+        of(
+                node,
+                arrival -> {
+                    news.accept(arrival);
+                    return null;
+                });
     }
 
     /** Sends samples that have been added here. Any thread. */
@@ -100,31 +140,60 @@ public final class SampleReplication {
 
     private synchronized void send(byte[] samples) {
         byte[] head = new Sink(HEAD_BYTES).u8(ADDED).u64(start).u64(number++).toBytes();
-        others.stream().filter(isHolder).forEach(node -> link.send(node, List.of(head, samples)));
+        holders().forEach(node -> link.send(node, List.of(head, samples)));
     }
 
-    /** Sends samples only to the nodes that {@code holders} accepts. */
-    void sendOnlyTo(Predicate<String> holders) {
-        isHolder = holders;
+    private List<String> holders() {
+        return others.stream().filter(holding.nodes()::holds).toList();
+    }
+
+    /** Whether a node that answers may have samples that this one has missed. */
+    boolean isBehind() {
+        boolean isNew = clock.getAsLong() - start < GREETING_MILLIS;
+        return others.stream()
+                .filter(link::isReachable)
+                .anyMatch(node -> of(node, one -> one.isHeard() ? one.isBehind() : isNew));
+    }
+
+    boolean isStarting() {
+        return clock.getAsLong() - start < STARTING_MILLIS;
+    }
+
+    /** The other holders that answer and have all samples. */
+    List<String> complete() {
+        return holders().stream()
+                .filter(node -> link.isReachable(node) && of(node, PeerSamples::hasAll))
+                .toList();
+    }
+
+    /** Whether every holder has all samples, those of this node included. */
+    boolean isHandedOver() {
+        List<String> holders = holders();
+        return !holders.isEmpty()
+                && holders.stream()
+                        .allMatch(
+                                node ->
+                                        link.isReachable(node)
+                                                && of(node, one -> one.hasAllOf(start)));
     }
 
     /**
-     * Begins or continues to fetch all samples; true when every holder and every reachable node has
-     * sent its own.
+     * Begins or continues to fetch all samples; true when every node that answers has sent its own,
+     * and either one of them has all or every holder answers.
      */
     boolean fetchAll() {
-        boolean isDone = isFetching;
-        for (String node : others) {
-            PeerSamples arrival = arrivals.get(node);
-            synchronized (arrival) {
-                if (!isFetching) {
-                    arrival.missing(0);
-                }
-                isDone &= arrival.isComplete() || !(isHolder.test(node) || link.isReachable(node));
-            }
+        if (!isFetching) {
+            others.forEach(node -> tell(node, one -> one.missing(0)));
         }
-        isFetching = !isDone;
-        return isDone;
+        boolean hasSource = complete().stream().anyMatch(node -> of(node, PeerSamples::isComplete));
+        isFetching =
+                !others.stream()
+                        .filter(
+                                node ->
+                                        link.isReachable(node)
+                                                || (!hasSource && holders().contains(node)))
+                        .allMatch(node -> of(node, PeerSamples::isComplete));
+        return !isFetching;
     }
 
     /** Lets the next {@link #fetchAll} begin anew. */
@@ -132,58 +201,48 @@ public final class SampleReplication {
         isFetching = false;
     }
 
-    /** Sends a heartbeat, as a node does that keeps no samples but its own. */
-    void beat() {
+    /** Sends a heartbeat; a holder also requests missing samples. Called every second. */
+    public void turn() throws IOException {
         send(new byte[0]);
+        for (String node : others) {
+            Sink state = new Sink(HEAD_BYTES).u8(STATE).u8(holding.hasAll() ? 1 : 0);
+            link.send(node, List.of(state.u64(of(node, PeerSamples::completeStart)).toBytes()));
+        }
+        holding.turn(this, stores);
+        if (holding.isHolder()) {
+            others.forEach(this::spread);
+            others.forEach(this::ask);
+            save();
+        }
     }
 
-    /** Sends a heartbeat and requests missing samples. Called every second. */
-    public void turn() {
-        send(new byte[0]);
-        others.forEach(this::spread);
-        others.forEach(this::ask);
+    private void save() throws IOException {
+        if (Math.abs(clock.getAsLong() - savedAt) >= SAVE_MILLIS) {
+            savedAt = clock.getAsLong();
+            Map<String, Long> times = new TreeMap<>();
+            others.forEach(node -> times.put(node, of(node, PeerSamples::fetchedMillis)));
+            stores.write();
+            FetchedTimes.write(stores.directory().resolve(FETCHED), times);
+        }
     }
 
     /** Notes that other nodes may have samples of {@code node} that this one has missed. */
     private void spread(String node) {
-        PeerSamples killed = arrivals.get(node);
-        Optional<Long> lost;
-        synchronized (killed) {
-            lost = killed.lost(clock.getAsLong());
-        }
-        if (lost.isEmpty()) {
-            return;
-        }
-        for (PeerSamples other : arrivals.values()) {
-            if (other != killed) {
-                synchronized (other) {
-                    other.missing(lost.get());
-                }
+        Optional<Long> lost = of(node, killed -> killed.lost(clock.getAsLong()));
+        for (String other : others) {
+            if (lost.isPresent() && !other.equals(node)) {
+                tell(other, one -> one.missing(lost.get()));
             }
         }
     }
 
     private void ask(String node) {
-        PeerSamples arrival = arrivals.get(node);
-        Optional<Place> question;
-        synchronized (arrival) {
-            question = arrival.question(clock.getAsLong());
+        // A question to a node that is away would be repeated only after a while.
+        if (link.isReachable(node)) {
+            of(node, one -> one.question(clock.getAsLong()))
+                    .map(place -> place.write(new Sink(HEAD_BYTES).u8(WANTED), true))
+                    .ifPresent(wanted -> link.send(node, List.of(wanted.toBytes())));
         }
-        question.ifPresent(place -> send(node, WANTED, place, new byte[0]));
-    }
-
-    private void send(String node, int kind, Place place, byte[] rest) {
-        Sink head = new Sink(HEAD_BYTES).u8(kind);
-        write(place, head);
-        link.send(node, List.of(head.toBytes(), rest));
-    }
-
-    private static void write(Place place, Sink out) {
-        out.u64(place.fromMillis()).u32(place.tenant()).u32(place.series());
-    }
-
-    private static Place place(Source in) {
-        return new Place(in.u64(), in.u32(), in.u32());
     }
 
     /** Takes a message of another node. Called by workers, for each node in order. */
@@ -191,8 +250,14 @@ public final class SampleReplication {
         Source in = new Source(message);
         switch (in.u8()) {
             case ADDED -> added(node, in);
-            case WANTED -> answer(node, place(in));
-            case FOUND -> found(node, in);
+            case WANTED -> {
+                boolean hasCursor = in.remaining() > Place.BYTES;
+                Place wanted = Place.read(in, hasCursor);
+                link.send(node, List.of((hasCursor ? page(wanted) : copy(wanted)).toBytes()));
+            }
+            case FOUND -> found(node, in, false);
+            case PAGE -> found(node, in, true);
+            case STATE -> tell(node, one -> one.reported(in.u8() == 1, in.u64()));
             default -> {
                 // Ignore a message type of a newer version.
             }
@@ -200,15 +265,12 @@ public final class SampleReplication {
     }
 
     private void added(String node, Source in) throws IOException {
-        PeerSamples arrival = arrivals.get(node);
         long ofStart = in.u64();
         long ofNumber = in.u64();
         if (in.remaining() > 0) {
             keep(in.u32(), in);
         }
-        synchronized (arrival) {
-            arrival.added(ofStart, ofNumber, clock.getAsLong());
-        }
+        tell(node, one -> one.added(ofStart, ofNumber, clock.getAsLong()));
     }
 
     private void keep(int tenant, Source in) throws IOException {
@@ -220,38 +282,53 @@ public final class SampleReplication {
         }
     }
 
-    private void answer(String node, Place wanted) throws IOException {
+    private Sink page(Place wanted) throws IOException {
+        Sink answer = wanted.write(new Sink(HEAD_BYTES).u8(PAGE), true);
+        List<Integer> left =
+                stores.tenants().stream().filter(one -> one >= wanted.tenant()).toList();
+        if (left.isEmpty()) {
+            return Place.END.write(answer, true);
+        }
+        int tenant = left.get(0);
+        Cursor cursor = tenant == wanted.tenant() ? wanted.cursor() : Cursor.FIRST;
+        StorePage page = stores.of(tenant).catchUp().read(wanted.fromMillis(), cursor);
+        Place after =
+                left.size() == 1
+                        ? Place.END
+                        : new Place(wanted.fromMillis(), left.get(1), Cursor.FIRST);
+        Place next =
+                page.next().map(at -> new Place(wanted.fromMillis(), tenant, at)).orElse(after);
+        return next.write(answer, true).u32(tenant).raw(page.bytes());
+    }
+
+    private Sink copy(Place wanted) throws IOException {
+        Sink answer = wanted.write(new Sink(HEAD_BYTES).u8(FOUND), false);
         for (int tenant : stores.tenants()) {
             if (tenant < wanted.tenant()) {
                 continue;
             }
-            int after = tenant == wanted.tenant() ? wanted.series() : 0;
+            int after = tenant == wanted.tenant() ? wanted.cursor().series() : 0;
             StoreCopy copy = stores.of(tenant).copy(after, wanted.fromMillis());
-            Place next = new Place(wanted.fromMillis(), tenant, copy.last());
             if (copy.message().length > 0) {
-                Sink rest = new Sink(HEAD_BYTES);
-                write(next, rest);
-                rest.u32(tenant).raw(Snappy.compress(copy.message()));
-                send(node, FOUND, wanted, rest.toBytes());
-                return;
+                return new Place(wanted.fromMillis(), tenant, Place.behind(copy.last()))
+                        .write(answer, false)
+                        .u32(tenant)
+                        .raw(Snappy.compress(copy.message()));
             }
         }
-        Sink rest = new Sink(HEAD_BYTES);
-        write(new Place(wanted.fromMillis(), 0, NONE), rest);
-        send(node, FOUND, wanted, rest.toBytes());
+        return Place.END.write(answer, false);
     }
 
-    private void found(String node, Source in) throws IOException {
-        Place asked = place(in);
-        Place next = place(in);
-        if (in.remaining() > 0) {
+    private void found(String node, Source in, boolean isPage) throws IOException {
+        Place asked = Place.read(in, isPage);
+        Optional<Place> next = Optional.of(Place.read(in, isPage)).filter(place -> !place.isEnd());
+        if (in.remaining() > 0 && isPage) {
+            boolean isAuthority = holding.isPartial() && of(node, PeerSamples::hasAll);
+            stores.of(in.u32()).catchUp().merge(in, isAuthority);
+        } else if (in.remaining() > 0) {
             keep(in.u32(), in);
         }
-        PeerSamples arrival = arrivals.get(node);
-        synchronized (arrival) {
-            Optional<Place> rest = next.series() == NONE ? Optional.empty() : Optional.of(next);
-            arrival.found(asked, rest, clock.getAsLong());
-        }
+        tell(node, one -> one.found(asked, next, clock.getAsLong()));
         ask(node);
     }
 }

@@ -111,6 +111,11 @@ final class Blocks {
         return all.stream().mapToLong(block -> block.name().last()).max().orElse(0);
     }
 
+    /** Whether a block of a day has the samples of that seal, or of a later one. */
+    boolean hasSeal(long day, long seal) {
+        return all.stream().anyMatch(one -> one.name().day() == day && one.name().last() >= seal);
+    }
+
     /** The highest series id in any block. */
     int lastSeries() {
         return all.stream().mapToInt(SampleBlock::lastSeries).max().orElse(0);

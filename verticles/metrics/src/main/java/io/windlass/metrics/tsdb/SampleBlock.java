@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -24,11 +25,13 @@ final class SampleBlock {
     private final BlockName name;
     private final Path file;
     private final MappedByteBuffer map;
+    private final long writtenMillis;
     private final int series;
     private final int directory;
     private final AtomicBoolean isDamaged = new AtomicBoolean();
 
-    private SampleBlock(BlockName name, Path file, MappedByteBuffer map) {
+    private SampleBlock(BlockName name, Path file, MappedByteBuffer map, long writtenMillis) {
+        this.writtenMillis = writtenMillis;
         this.name = name;
         this.file = file;
         this.map = map;
@@ -45,7 +48,8 @@ final class SampleBlock {
             }
             MappedByteBuffer map = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
             map.order(ByteOrder.LITTLE_ENDIAN);
-            SampleBlock block = new SampleBlock(name, file, map);
+            SampleBlock block =
+                    new SampleBlock(name, file, map, Files.getLastModifiedTime(file).toMillis());
             if (block.hasSoundFrame()) {
                 return Optional.of(block);
             }
@@ -80,6 +84,11 @@ final class SampleBlock {
 
     Path file() {
         return file;
+    }
+
+    /** The time of its file; all its samples have arrived before it. */
+    long writtenMillis() {
+        return writtenMillis;
     }
 
     long length() {

@@ -222,6 +222,11 @@ public final class SampleStore implements SampleSource, Closeable {
         return keeping.retention();
     }
 
+    /** Whether the retention was chosen, and is not the default for lack of a choice. */
+    boolean isRetentionSet() {
+        return Files.exists(directory.resolve(RETENTION));
+    }
+
     /** Sets the retention; the next {@link #maintain} applies it. */
     public void retention(Retention next) throws IOException {
         RetentionFile.write(directory.resolve(RETENTION), next);
@@ -284,8 +289,12 @@ public final class SampleStore implements SampleSource, Closeable {
         reader.labels(matchers, fromMillis, toMillis, budget, each);
     }
 
+    public StoreCatchUp catchUp() {
+        return new StoreCatchUp(this, reader, catalog, head, room);
+    }
+
     /**
-     * Reads a page of series from {@code fromMillis} on, for a node that catches up.
+     * Reads a page of series from {@code fromMillis} on, for a node of 14b101a8 that catches up.
      *
      * @param after the number of the series behind which it goes on; 0 for the first ones
      */

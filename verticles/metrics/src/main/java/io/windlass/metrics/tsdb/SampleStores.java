@@ -48,6 +48,10 @@ public final class SampleStores implements Closeable {
         this.clock = clock;
     }
 
+    public Path directory() {
+        return directory;
+    }
+
     public SampleRoom room() {
         return room;
     }

@@ -146,6 +146,23 @@ final class SeriesCatalog implements Closeable {
         }
     }
 
+    /**
+     * Finds, revives or creates the series of samples that another node has admitted, whatever the
+     * limits are. It counts as active only if they are recent.
+     */
+    StoredSeries copied(Labels labels, SampleList samples) {
+        int last = samples.size() - 1;
+        synchronized (lock) {
+            StoredSeries series = make(labels, true).orElseThrow();
+            admit(series, samples.time(last), samples.value(last), clock.getAsLong(), true);
+            return series;
+        }
+    }
+
+    boolean isOverMemory() {
+        return !memory.fits(0);
+    }
+
     private Ended create(SeriesKey key, Labels labels) {
         int id = nextId;
         nextId = Math.incrementExact(id);

@@ -1,12 +1,16 @@
 package io.windlass.metrics.tsdb;
 
+import io.windlass.metrics.promql.Labels;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -33,6 +37,12 @@ final class StoreHead implements Closeable {
     private final LongSupplier clock;
     private final WriteAheadLog log;
     private final Bits scratch = new Bits();
+
+    /** The days of the samples in the head, and of those that are being sealed. */
+    private NavigableSet<Long> days = new TreeSet<>();
+
+    private NavigableSet<Long> sealedDays = new TreeSet<>();
+    private long lastDay = Long.MIN_VALUE;
     private long samples;
     private long sealedSamples;
     private long sealedBytes;
@@ -161,6 +171,10 @@ final class StoreHead implements Closeable {
         boolean isNew = series.head.add(time, value, scratch);
         memory.add(series.head.bytes() - before);
         samples += isNew ? 1 : 0;
+        if (BlockName.dayOf(time) != lastDay) {
+            lastDay = BlockName.dayOf(time);
+            days.add(lastDay);
+        }
         return isNew;
     }
 
@@ -230,6 +244,9 @@ final class StoreHead implements Closeable {
                 series.sealed = series.head;
                 series.head = null;
             }
+            sealedDays = days;
+            days = new TreeSet<>();
+            lastDay = Long.MIN_VALUE;
             sealedSamples = samples;
             sealedBytes = memory.held();
             samples = 0;
@@ -244,9 +261,46 @@ final class StoreHead implements Closeable {
             blocks.replace(List.of(), fresh);
             sealed.forEach(series -> series.sealed = null);
             sealed = List.of();
+            sealedDays.clear();
             sealedSamples = 0;
             memory.add(isClosed ? 0 : -sealedBytes);
             log.deleteBefore(seal + 1);
+        }
+    }
+
+    /** Writes rollups as a block, which takes its place among the others by a seal of its own. */
+    void adopt(long day, Resolution resolution, Map<Labels, SampleList> rollups)
+            throws IOException {
+        synchronized (sealing) {
+            for (int i = 0; i == 0 || blocks.hasSeal(day, seal); i++) {
+                if (i == SEALS_MAX) {
+                    throw new IOException("late samples of the same day keep arriving");
+                }
+                seal();
+            }
+            Map<Integer, SampleList> byId = new TreeMap<>();
+            rollups.forEach((labels, all) -> byId.put(catalog.copied(labels, all).id, all));
+            write();
+            BlockName name = new BlockName(day, seal, seal, resolution);
+            try (BlockWriter writer = blocks.write(name)) {
+                for (Map.Entry<Integer, SampleList> series : byId.entrySet()) {
+                    writer.add(series.getKey(), series.getValue());
+                }
+                writer.finish();
+            }
+            blocks.replace(List.of(), List.of(blocks.open(name)));
+        }
+    }
+
+    /** The newest day up to {@code dayMax} that may have got samples from a time on. */
+    Optional<Long> changedDay(long sinceMillis, long dayMax) {
+        synchronized (lock) {
+            NavigableSet<Long> all = new TreeSet<>(days);
+            all.addAll(sealedDays);
+            blocks.all().stream()
+                    .filter(block -> block.writtenMillis() >= sinceMillis)
+                    .forEach(block -> all.add(block.name().day()));
+            return Optional.ofNullable(all.floor(dayMax));
         }
     }
 

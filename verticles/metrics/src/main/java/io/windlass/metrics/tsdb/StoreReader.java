@@ -8,6 +8,7 @@ import io.windlass.metrics.promql.Series;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,7 +155,8 @@ final class StoreReader {
     }
 
     /**
-     * A page of series. One with more samples than a copy holds loses its oldest.
+     * A page of series for a node of 14b101a8. One with more samples than a copy holds loses its
+     * oldest.
      *
      * @param newestMillis a time that no sample exceeds
      * @param bytesMax the memory for the samples of one series
@@ -200,6 +202,48 @@ final class StoreReader {
         for (int i = 0; i < samples.size(); i++) {
             writer.sample(samples.time(i), samples.value(i));
         }
+    }
+
+    /**
+     * The samples of a series as they are stored, rollups with their totals.
+     *
+     * @param sinceMillis leaves out the blocks that were written before it
+     */
+    SampleList stored(
+            StoredSeries series,
+            long fromMillis,
+            long toMillis,
+            long sinceMillis,
+            SampleBudget budget) {
+        SampleList samples = new SampleList(0);
+        return blocks.reading(
+                () -> {
+                    List<SampleBlock> files;
+                    List<ChunkCursor> head;
+                    synchronized (lock) {
+                        files = blocks.all();
+                        head = series.view(fromMillis, toMillis);
+                    }
+                    for (SampleBlock block : files) {
+                        if (block.writtenMillis() >= sinceMillis
+                                && block.name().touches(fromMillis, toMillis)) {
+                            block.chunks(series.id).readAll(fromMillis, toMillis, budget, samples);
+                        }
+                    }
+                    head.forEach(chunks -> chunks.readAll(fromMillis, toMillis, budget, samples));
+                    samples.order();
+                    return samples;
+                });
+    }
+
+    /** The coarsest resolution among the blocks of a day. */
+    Resolution resolution(long day) {
+        return blocks.all().stream()
+                .map(SampleBlock::name)
+                .filter(name -> name.day() == day)
+                .map(BlockName::resolution)
+                .max(Comparator.naturalOrder())
+                .orElse(Resolution.RAW);
     }
 
     long newest() {

@@ -1,12 +1,16 @@
 package io.windlass.metrics.remote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.metrics.promql.Engine;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matcher;
 import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.tsdb.Retention;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.io.ByteArrayOutputStream;
@@ -14,11 +18,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +34,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SampleReplicationTest {
     private static final long START = 1_700_000_000_000L;
+    private static final long HOUR = 3_600_000;
+    private static final byte WANTED = 1;
+    private static final byte PAGE = 3;
     private static final List<String> NAMES = List.of("a", "b", "c");
     private static final List<Matcher> ALL =
             List.of(Matcher.of(Labels.METRIC, Matcher.Kind.NOT_EQUAL, ""));
@@ -37,6 +47,8 @@ class SampleReplicationTest {
     private final List<SampleStores> killed = new ArrayList<>();
     private final Queue<Sent> sent = new ArrayDeque<>();
     private Random random = new Random(1);
+    private List<String> placed = List.of();
+    private Predicate<Sent> isLost = message -> false;
     private double loss;
     private long now = START;
 
@@ -44,12 +56,24 @@ class SampleReplicationTest {
 
     private final class Node {
         private final SampleStores stores;
+        private final SampleHolding holding;
         private final SampleReplication copies;
 
         Node(String name) throws IOException {
-            stores = new SampleStores(directory.resolve(name), 100, () -> now);
+            Path own = directory.resolve(name);
             List<String> others = NAMES.stream().filter(one -> !one.equals(name)).toList();
-            copies = new SampleReplication(new Wire(name), others, stores, () -> now);
+            holding =
+                    new SampleHolding(
+                            new ClusterPeers(
+                                    name,
+                                    others,
+                                    number -> ReplicaLink.NONE,
+                                    Optional::empty,
+                                    () -> placed),
+                            own);
+            stores = new SampleStores(own, 100, () -> now);
+            copies = new SampleReplication(new Wire(name), holding, stores, () -> now);
+            copies.begin();
         }
     }
 
@@ -120,7 +144,7 @@ class SampleReplicationTest {
             }
             while (!sent.isEmpty()) {
                 Sent next = sent.remove();
-                if (nodes.containsKey(next.to())) {
+                if (nodes.containsKey(next.to()) && !isLost.test(next)) {
                     nodes.get(next.to()).copies.received(next.from(), next.message());
                 }
             }
@@ -210,6 +234,150 @@ class SampleReplicationTest {
         // then
         assertEquals(1, samples("b", 0).size());
         assertEquals(samples("b", 0), samples("c", 0));
+    }
+
+    /** The raw samples that a node's samples and rollups stand for. */
+    private double count(String name, int tenant) throws IOException {
+        return new Engine(nodes.get(name).stores.of(tenant))
+                .instant("sum(count_over_time(load[900d]))", now, new SampleBudget(1_000_000))
+                .series()
+                .get(0)
+                .value(0);
+    }
+
+    private void startAll() throws IOException {
+        for (String name : NAMES) {
+            start(name);
+        }
+        pass(5);
+    }
+
+    /** Lets a node write its head to blocks, and downsample them. */
+    private void compact(String name) throws IOException {
+        now += HOUR;
+        nodes.get(name).stores.maintain();
+    }
+
+    @Test
+    void aBacklogReachesANodeThatWasAwayEvenIfItRestartsWhileItCatchesUp() throws IOException {
+        startAll();
+        stop("c");
+        add("a", 0, "backlog", now - 50 * HOUR);
+        pass(1);
+        compact("a");
+        compact("b");
+        // when it comes back, gets fresh samples but no page, and stops again
+        start("c");
+        isLost = message -> message.message()[0] == PAGE;
+        add("a", 0, "fresh", now);
+        pass(70);
+        assertFalse(nodes.get("c").holding.hasAll());
+        assertEquals(List.of("a", "b"), nodes.get("c").holding.complete());
+        stop("c");
+        isLost = message -> false;
+        // The blocks have the time of the machine, which is later than the one of this test.
+        assertTrue(FetchedTimes.read(directory.resolve("c/fetched")).get("a") < now - HOUR);
+        start("c");
+        pass(15);
+        // then
+        assertTrue(nodes.get("c").holding.hasAll());
+        assertEquals(2, samples("c", 0).size());
+        assertEquals(samples("a", 0), samples("c", 0));
+    }
+
+    @Test
+    void aNewDiskGetsTheRetentionAndTheRollupsWithTheirTotalsOnce() throws IOException {
+        start("a");
+        Retention chosen = new Retention(2, 20, 900);
+        nodes.get("a").stores.of(7).retention(chosen);
+        for (int days : List.of(800, 10, 1)) {
+            for (int i = 0; i < 500; i++) {
+                add("a", 7, "h" + i % 2, now - days * 24L * HOUR + i * 7_003L);
+            }
+        }
+        compact("a");
+        Map<Labels, String> before = samples("a", 7);
+
+        start("b");
+        start("c");
+        pass(15);
+        stop("b");
+        start("b");
+        pass(15);
+
+        for (String name : NAMES) {
+            assertEquals(before, samples(name, 7), name);
+            compact(name);
+            assertEquals(before, samples(name, 7), name);
+            assertEquals(1_500, count(name, 7), 1e-6, name);
+            assertEquals(chosen, nodes.get(name).stores.of(7).retention());
+        }
+    }
+
+    @Test
+    void aDayOfOneSeriesThatExceedsAPageArrivesWhole() throws IOException {
+        start("a");
+        SampleBatch batch = nodes.get("a").stores.of(0).batch();
+        batch.series(Labels.of(Labels.METRIC, "dense"));
+        for (int i = 0; i < 600_000; i++) {
+            batch.add(now - HOUR + i, i);
+        }
+        nodes.get("a").stores.of(0).add(batch);
+        add("a", 0, "next", now - 2 * HOUR);
+
+        start("b");
+        pass(3);
+
+        assertEquals(600_001, nodes.get("b").stores.of(0).samplesInMemory());
+    }
+
+    @Test
+    void aFormerHolderDeletesItsSamplesOnlyWhenTheNewOneHasThem() throws IOException {
+        placed = List.of("a");
+        startAll();
+        add("a", 0, "x", now);
+        pass(1);
+        Map<Labels, String> before = samples("a", 0);
+        assertEquals(Map.of(), samples("b", 0));
+
+        stop("a");
+        placed = List.of("b");
+        pass(15);
+        isLost = message -> message.message()[0] == PAGE;
+        start("a");
+        pass(15);
+        assertEquals(before, samples("a", 0));
+        isLost = message -> false;
+        pass(15);
+
+        assertEquals(before, samples("b", 0));
+        assertEquals(Map.of(), samples("a", 0));
+    }
+
+    @Test
+    void nodesOfTheLastReleaseAskAndAnswerWithoutACursor() throws IOException {
+        start("a");
+        add("a", 0, "x", now - HOUR);
+        start("b");
+        // A request without its cursor is what such a node sends, and all that it reads.
+        isLost =
+                message -> {
+                    boolean hasCursor =
+                            message.message()[0] == WANTED
+                                    && message.message().length > 1 + Place.BYTES;
+                    if (hasCursor) {
+                        sent.add(
+                                new Sent(
+                                        message.from(),
+                                        message.to(),
+                                        Arrays.copyOf(message.message(), 1 + Place.BYTES)));
+                    }
+                    return hasCursor;
+                };
+        pass(5);
+
+        assertEquals(1, samples("b", 0).size());
+        assertFalse(nodes.get("b").holding.isCatchingUp());
     }
 
     @Test
