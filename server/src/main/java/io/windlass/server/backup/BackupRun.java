@@ -2,7 +2,6 @@ package io.windlass.server.backup;
 
 import io.windlass.edge.disk.NewDirectory;
 import io.windlass.edge.disk.NewDirectory.Written;
-import io.windlass.edge.locations.TrailCopy;
 import io.windlass.kernel.backup.BackupProgress;
 import io.windlass.kernel.backup.DirectoryCopy;
 import io.windlass.kernel.backup.EarlierCopy;
@@ -61,7 +60,7 @@ record BackupRun(BackupSource source, BackupProgress progress) {
             throws IOException {
         try {
             copyOwnFiles(target);
-            TrailCopy.copy(source.root(), target);
+            source.copyLocations(target);
             source.copySamples(target);
             return new DirectoryCopy(source, target, progress, source.holders(), earlier)
                     .copy(source.holders().logs());

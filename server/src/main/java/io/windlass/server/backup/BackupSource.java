@@ -3,6 +3,8 @@ package io.windlass.server.backup;
 import io.windlass.edge.disk.FileView;
 import io.windlass.edge.files.FileCalls;
 import io.windlass.edge.files.RemoteDisk;
+import io.windlass.edge.locations.TrailCopy;
+import io.windlass.edge.locations.TrailStore;
 import io.windlass.edge.store.ObjectStores;
 import io.windlass.edge.store.StoredView;
 import io.windlass.kernel.ports.CopyTarget;
@@ -15,12 +17,12 @@ import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.GroupKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The files of a running cluster as one data directory. Each partition is read from a node that
@@ -70,10 +72,6 @@ final class BackupSource implements ReadableDisk {
         }
     }
 
-    Path root() {
-        return files.root();
-    }
-
     Holders holders() {
         return holders;
     }
@@ -83,9 +81,38 @@ final class BackupSource implements ReadableDisk {
         return silent;
     }
 
-    /** Copies the samples of all tenants, from the holder of the group of metrics. */
+    /** Copies the location histories; those of a placed partition come from a node that has it. */
+    void copyLocations(CopyTarget target) throws IOException {
+        TrailCopy.copy(local, TrailStore.DIRECTORY, target);
+        for (int partition : partitions(this)) {
+            if (GroupKind.having(partition) == GroupKind.LIVE) {
+                String directory = TrailCopy.directory(partition);
+                TrailCopy.copy(
+                        whole(holders.of(partition), directory, TrailCopy.PARTIAL),
+                        directory,
+                        target);
+            }
+        }
+    }
+
+    /** A holder, or another node if that is still fetching the files of a directory. */
+    private ReadableDisk whole(ReadableDisk holder, String directory, String marker)
+            throws IOException {
+        if (holder.list(directory).contains(marker)) {
+            for (ReadableDisk other : Stream.concat(Stream.of(local), others.stream()).toList()) {
+                List<String> names = other.list(directory);
+                if (!names.isEmpty() && !names.contains(marker)) {
+                    return other;
+                }
+            }
+        }
+        return holder;
+    }
+
+    /** Copies the samples of all tenants, from a node that has them all. */
     void copySamples(CopyTarget target) throws IOException {
-        ReadableDisk holder = holders.of(GroupKind.METRICS);
+        ReadableDisk holder =
+                whole(holders.of(GroupKind.METRICS), SampleCopy.DIRECTORY, SampleCopy.PARTIAL);
         for (String tenant :
                 holder instanceof RemoteDisk remote
                         ? remote.directories(SampleCopy.DIRECTORY)

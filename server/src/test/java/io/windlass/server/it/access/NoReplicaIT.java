@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
 import io.windlass.server.PlacedNodes;
+import io.windlass.server.cli.VerbRun;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
@@ -12,6 +13,7 @@ import io.windlass.server.production.MainFlow;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -266,6 +268,51 @@ class NoReplicaIT {
     }
 
     @Test
+    void theBackupOfOneNodeHasTheHistoriesAndSamplesOfAll(@TempDir Path own) throws IOException {
+        List<String> users = IntStream.range(0, 9).mapToObj(i -> "saved" + i).toList();
+        for (String user : users) {
+            nodes.client(1)
+                    .post(
+                            "/v1/locations",
+                            json(
+                                    "{'locations':[{'user':'"
+                                            + user
+                                            + "','latitude':1,'longitude':2}]}"))
+                    .expect(200);
+        }
+        users.forEach(user -> awaitHistory(nodes.client(1), user));
+        String backup = own.resolve("backup").toString();
+        int lacking =
+                NODES.stream()
+                        .filter(node -> Files.exists(nodes.data(node).resolve("metrics/partial")))
+                        .findFirst()
+                        .orElseThrow();
+
+        VerbRun.of("backup", "--data", nodes.data(lacking).toString(), "--to", backup).done();
+        VerbRun.of("restore", "--from", backup, "--data", own.resolve("1").toString()).done();
+
+        try (PlacedNodes restored =
+                new PlacedNodes(
+                        own,
+                        1,
+                        "groups.money.partitions=4",
+                        "groups.live.partitions=3",
+                        "groups.queue.partitions=3")) {
+            users.forEach(user -> awaitHistory(restored.client(1), user));
+            for (MainFlow flow : MainFlow.values()) {
+                flow.awaitEffect(restored.client(1), id(flow));
+            }
+        }
+    }
+
+    private static void awaitHistory(Client node, String user) {
+        Await.untilAsserted(
+                () ->
+                        node.get("/v1/users/" + user + "/locations")
+                                .has("/features/0/type", "Feature"));
+    }
+
+    @Test
     @Tag("long")
     void streamsHistoriesAndSamplesFollowTheirReplicas(@TempDir Path own) throws Exception {
         try (PlacedNodes moving =
@@ -285,10 +332,7 @@ class NoReplicaIT {
                                                 + user
                                                 + "','latitude':1,'longitude':2}]}"))
                         .expect(200);
-                Await.untilAsserted(
-                        () ->
-                                stays.get("/v1/users/" + user + "/locations")
-                                        .has("/features/0/type", "Feature"));
+                awaitHistory(stays, user);
             }
 
             for (int node : List.of(1, 2)) {
@@ -302,10 +346,7 @@ class NoReplicaIT {
                 stays.post("/v1/leaderboards/b" + i + "/scores", json("{'user':'after','score':1}"))
                         .expect(200);
                 await(streams.get(i), "after");
-                Await.untilAsserted(
-                        () ->
-                                stays.get("/v1/users/" + user + "/locations")
-                                        .has("/features/0/type", "Feature"));
+                awaitHistory(stays, user);
             }
             MainFlow.METRICS.awaitEffect(stays, "first");
         }

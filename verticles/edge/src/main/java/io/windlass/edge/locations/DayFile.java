@@ -4,15 +4,17 @@ import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.spi.locations.Trails;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -39,6 +41,9 @@ final class DayFile implements Closeable {
     private static final int HEAD_BYTES = 32;
     private static final int STEP_BYTES = 18;
     private static final int COPY_BYTES = 1 << 20;
+
+    /** Bounds the memory of a copy when the count of a record is damaged. */
+    private static final int RECORD_BYTES_MAX = 1 << 26;
 
     /** The number of reads after which a record counts as damaged. */
     private static final int READS = 10;
@@ -73,46 +78,43 @@ final class DayFile implements Closeable {
         return day;
     }
 
-    /** Opens a file that another process may write to, to {@link #copy} it. */
-    static DayFile view(Path file) throws IOException {
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
-        DayFile day = new DayFile(channel);
-        day.end = channel.size();
-        return day;
-    }
-
     /** Receives the next chunk of a copy. */
     interface Writer {
-        void write(byte[] bytes) throws IOException;
+        void write(ByteBuffer bytes) throws IOException;
     }
 
-    /** Copies the file up to its last complete record. */
-    void copy(Writer writer) throws IOException {
-        Sink sink = new Sink(COPY_BYTES).raw(read(0, HEADER_BYTES));
-        Optional<byte[]> record = readRecord(HEADER_BYTES);
-        for (long at = HEADER_BYTES; record.isPresent(); record = readRecord(at)) {
-            sink.raw(record.get());
-            at += record.get().length;
-            if (sink.length() >= COPY_BYTES) {
-                writer.write(sink.toBytes());
-                sink.clear();
-            }
-        }
-        writer.write(sink.toBytes());
-    }
-
-    /** Reads a record, retrying on a checksum mismatch because it may be rewritten concurrently. */
-    private Optional<byte[]> readRecord(long at) throws IOException {
-        for (int attempt = 0; attempt < READS && at + HEAD_BYTES <= end; attempt++) {
-            int count = new Source(read(at + CRC_BYTES, CRC_BYTES)).u32();
-            if (count >= 0 && count <= (end - at - HEAD_BYTES) / STEP_BYTES) {
-                byte[] all = read(at, HEAD_BYTES + count * STEP_BYTES);
-                if (hasValidChecksum(all)) {
-                    return Optional.of(all);
+    /**
+     * Copies a file that another process may write to, up to its last complete record. A record
+     * with a wrong checksum is read again, because it may be rewritten at that moment.
+     */
+    static void copy(DiskReader file, Writer writer) throws IOException {
+        long at = 0;
+        long wanted = COPY_BYTES;
+        for (int failures = 0; failures < READS && at + HEADER_BYTES <= file.bytes(); ) {
+            ByteBuffer block = ByteBuffer.allocate((int) Math.min(wanted, file.bytes() - at));
+            int length = file.read(at, block);
+            block.order(ByteOrder.LITTLE_ENDIAN);
+            int whole = at == 0 ? HEADER_BYTES : 0;
+            wanted = COPY_BYTES;
+            while (whole + HEAD_BYTES <= length) {
+                long bytes =
+                        HEAD_BYTES
+                                + STEP_BYTES
+                                        * Integer.toUnsignedLong(block.getInt(whole + CRC_BYTES));
+                if (whole + bytes > length) {
+                    wanted = Math.min(RECORD_BYTES_MAX, Math.max(wanted, bytes));
+                    break;
                 }
+                if (!hasValidChecksum(
+                        Arrays.copyOfRange(block.array(), whole, whole + (int) bytes))) {
+                    break;
+                }
+                whole += (int) bytes;
             }
+            writer.write(block.position(0).limit(whole));
+            at += whole;
+            failures = whole == 0 ? failures + 1 : 0;
         }
-        return Optional.empty();
     }
 
     private static boolean hasValidChecksum(byte[] record) {

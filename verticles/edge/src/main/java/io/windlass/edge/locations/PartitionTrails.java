@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class PartitionTrails implements ReplicaLink {
-    private static final String PARTIAL = "partial";
+    static final String PARTIAL = "partial";
 
     private final int partition;
     private final ReplicaLink link;

@@ -87,8 +87,7 @@ public final class PlacedTrails implements Trails {
             List<String> replicas = places.replicas().apply(partition);
             boolean isHere = replicas.contains(places.self());
             Path own = directory.resolve(Integer.toString(partition));
-            if (!stores.containsKey(partition)
-                    && (isHere || (!replicas.isEmpty() && Files.isDirectory(own)))) {
+            if (!stores.containsKey(partition) && (isHere || Files.isDirectory(own))) {
                 stores.put(
                         partition,
                         new PartitionTrails(
@@ -101,6 +100,7 @@ public final class PlacedTrails implements Trails {
             if (isHere) {
                 trails.keep();
             } else if (trails != null
+                    && !replicas.isEmpty()
                     && trails.idleNanos() > LINGER_NANOS
                     && replicas.stream().allMatch(link::isReachable)) {
                 stores.remove(partition)
@@ -144,7 +144,9 @@ public final class PlacedTrails implements Trails {
     @Override
     public void add(Thing thing, Location step) {
         PartitionTrails trails = stores.isEmpty() ? null : stores.get(places.of(thing));
-        (trails == null ? common : trails.store()).add(thing, step);
+        // A node without a placement has such a directory from the backup of a placed cluster.
+        boolean isPlaced = trails != null && !places.replicas().apply(places.of(thing)).isEmpty();
+        (isPlaced ? trails.store() : common).add(thing, step);
     }
 
     @Override

@@ -1,41 +1,33 @@
 package io.windlass.edge.locations;
 
 import io.windlass.kernel.ports.CopyTarget;
+import io.windlass.kernel.ports.DiskReader;
+import io.windlass.kernel.ports.ReadableDisk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /** Copies the trail files of a running node. */
 public final class TrailCopy {
+    /** The file in a partition's directory that says that its history has not arrived yet. */
+    public static final String PARTIAL = PartitionTrails.PARTIAL;
+
     private TrailCopy() {}
 
-    /**
-     * Copies every day up to its last whole record. The indexes are not copied: a node makes them
-     * when it needs them.
-     *
-     * @param data the data directory
-     */
-    public static void copy(Path data, CopyTarget target) throws IOException {
-        copy(data, TrailStore.DIRECTORY, target);
-        Path common = data.resolve(TrailStore.DIRECTORY);
-        if (Files.isDirectory(common)) {
-            try (Stream<Path> files = Files.list(common)) {
-                for (Path own : files.filter(Files::isDirectory).toList()) {
-                    copy(data, TrailStore.DIRECTORY + "/" + own.getFileName(), target);
-                }
-            }
-        }
+    /** The directory of a partition's histories in a placed cluster. */
+    public static String directory(int partition) {
+        return TrailStore.DIRECTORY + "/" + partition;
     }
 
-    private static void copy(Path data, String name, CopyTarget target) throws IOException {
-        Path directory = data.resolve(name);
-        for (String day : TrailFiles.names(directory)) {
-            Path file = directory.resolve(day);
-            if (Files.size(file) > 0) {
-                try (DayFile open = DayFile.view(file)) {
-                    open.copy(bytes -> target.append(name + "/" + day, ByteBuffer.wrap(bytes)));
+    /**
+     * Copies every day of a directory up to its last whole record. The indexes are not copied: a
+     * node makes them when it needs them.
+     */
+    public static void copy(ReadableDisk disk, String directory, CopyTarget target)
+            throws IOException {
+        for (String day : disk.list(directory)) {
+            String path = directory + "/" + day;
+            if (day.endsWith(TrailFiles.TRAIL)) {
+                try (DiskReader file = disk.reader(path)) {
+                    DayFile.copy(file, bytes -> target.append(path, bytes));
                 }
             }
         }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** The files of all days. Used by one thread at a time. */
 final class TrailFiles implements Closeable {
-    private static final String TRAIL = ".trail";
+    static final String TRAIL = ".trail";
     private static final String INDEX = ".index";
 
     /** Also deduplicates, because the same step may arrive from two nodes. */

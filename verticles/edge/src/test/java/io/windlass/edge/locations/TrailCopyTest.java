@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.edge.disk.FileView;
 import io.windlass.edge.disk.NewDirectory;
 import io.windlass.kernel.spi.locations.Trails;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,23 @@ class TrailCopyTest {
     }
 
     @Test
+    void recordsThatAreLongerThanOneReadOrLieAcrossTwoAreCopied() throws IOException {
+        Path data = place.resolve("data");
+        try (TrailFiles files = new TrailFiles(data.resolve(TrailStore.DIRECTORY), 30)) {
+            for (int steps : List.of(40_000, 40_000, 70_000, 1)) {
+                files.add(
+                        Map.of(ANN, Collections.nCopies(steps, new Trails.Location(DAY, 7, 8))),
+                        DAY);
+            }
+        }
+
+        copy(data);
+
+        String day = "trails/1970-01-02.trail";
+        assertEquals(-1, Files.mismatch(data.resolve(day), place.resolve("copy").resolve(day)));
+    }
+
+    @Test
     void aNodeWithoutLocationsHasNoneInItsCopy() throws IOException {
         copy(Files.createDirectory(place.resolve("data")));
         assertTrue(Files.notExists(place.resolve("copy/trails")));
@@ -59,7 +78,7 @@ class TrailCopyTest {
 
     private void copy(Path data) throws IOException {
         try (NewDirectory copy = NewDirectory.begin(place.resolve("copy"))) {
-            TrailCopy.copy(data, copy);
+            TrailCopy.copy(new FileView(data), TrailStore.DIRECTORY, copy);
             copy.publish();
         }
     }
