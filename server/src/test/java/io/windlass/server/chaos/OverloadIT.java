@@ -11,6 +11,7 @@ import io.windlass.server.it.harness.RunningServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Hundreds of clients hit a node that admits four commands at a time. Every request is answered, a
  * refused one was not executed and may be retried, and in the end each is executed once.
  */
+@Tag("long")
 class OverloadIT {
     private static final int CLIENTS = 400;
     private static final int ROUNDS_MAX = 300;

@@ -5,12 +5,14 @@ import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Cluster;
 import io.windlass.server.it.harness.Got;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Friends walk through a town, each connected to one of three nodes, and one of these is killed.
  */
+@Tag("long")
 class WalkingFriendsIT {
     private static final int USERS = 12;
     private static final int ROUNDS = 20;

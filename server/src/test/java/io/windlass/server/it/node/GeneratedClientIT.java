@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that OpenAPI Generator makes of {@code /openapi.json} compile and can be used. */
+@Tag("long")
 class GeneratedClientIT {
     private static final Path SERVER = Project.root().resolve("server").resolve(Program.target());
     private static final String PRINTED = "25.00\ninsufficient-funds 25.00\n3000000000";
 
     @TempDir private Path directory;
 
-    @Tag("long")
     @Test
     void aJavaClientPaysIsRefusedAndReadsALeaderboard() throws Exception {
         String libraries =

@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class KafkaIT {
     @TempDir private Path directory;
 
     @Test
+    @Tag("long")
     void everyScoreArrivesWhateverStopsMeanwhile() throws Exception {
         try (Kafka kafka =
                 new Kafka(directory.resolve("kafka"), Launch.freePort(), Launch.freePort())) {
