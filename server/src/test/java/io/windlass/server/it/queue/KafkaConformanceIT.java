@@ -145,18 +145,18 @@ class KafkaConformanceIT {
     }
 
     @Test
-    void unlimitedRetentionIsKeptAndCompactionIsRefused() throws Exception {
+    void unlimitedRetentionIsKeptAndRecompressionIsRefused() throws Exception {
         try (Admin admin = admin()) {
             NewTopic kept =
                     new NewTopic("kept", 1, (short) 1).configs(Map.of("retention.ms", "-1"));
-            NewTopic compact =
-                    new NewTopic("compact", 1, (short) 1)
-                            .configs(Map.of("cleanup.policy", "compact"));
-            var results = admin.createTopics(List.of(kept, compact)).values();
+            NewTopic packed =
+                    new NewTopic("packed", 1, (short) 1)
+                            .configs(Map.of("compression.type", "gzip"));
+            var results = admin.createTopics(List.of(kept, packed)).values();
 
             results.get("kept").get();
             node.client().get("/v1/topics/kept").has("/retention_hours", "87600");
-            Throwable refusal = assertThrows(ExecutionException.class, results.get("compact")::get);
+            Throwable refusal = assertThrows(ExecutionException.class, results.get("packed")::get);
             assertInstanceOf(InvalidConfigurationException.class, refusal.getCause());
         }
     }

@@ -1,8 +1,8 @@
 package io.windlass.edge.kafkawire;
 
-import io.windlass.edge.listener.Address;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.TopicCatalog;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,20 +41,7 @@ final class ClusterApis<S> {
     }
 
     private WireNodes.Reachable nodes(WireCall call) {
-        return nodes.now()
-                .orElseGet(
-                        () -> {
-                            WireSession session = call.session();
-                            Address here = new Address(session.host(), session.port());
-                            WireNodes.Node node = new WireNodes.Node(1, here);
-                            return new WireNodes.Reachable(
-                                    List.of(node),
-                                    List.of(
-                                            new WireNodes.Log(
-                                                    node,
-                                                    List.of(node.number()),
-                                                    List.of(node.number()))));
-                        });
+        return nodes.from(call.session().reached());
     }
 
     private void metadata(WireCall call) {
@@ -75,12 +62,12 @@ final class ClusterApis<S> {
     }
 
     private void find(WireCall call, List<String> names, boolean makes) {
-        Told<Broker.TopicTerms> found = new Told<>();
+        Told<TopicCatalog.TopicState> found = new Told<>();
         desk.run(
                 desk.broker().topics(call.tenant(), names, found),
                 reply -> {
                     Set<String> missing = new LinkedHashSet<>(names);
-                    List<Broker.TopicTerms> shown =
+                    List<TopicCatalog.TopicState> shown =
                             found.all().stream()
                                     .filter(
                                             topic ->
@@ -114,23 +101,22 @@ final class ClusterApis<S> {
 
     /** Creates the topics that a client writes to, as Kafka's automatic creation does. */
     private void make(WireCall call, List<String> names, List<String> missing) {
-        desk.changeAll(
+        desk.runAll(
                 missing.stream()
                         .map(
                                 name ->
-                                        desk.broker()
-                                                .putTopic(
-                                                        call.tenant(),
-                                                        name,
-                                                        Optional.empty(),
-                                                        Optional.empty(),
-                                                        Optional.empty()))
+                                        new TopicCatalog.Change(
+                                                name,
+                                                TopicCatalog.Mode.PUT,
+                                                Optional.empty(),
+                                                List.of()))
+                        .map(change -> desk.broker().change(call.tenant(), change, false))
                         .toList(),
                 replies -> call.record(missing, replies, () -> find(call, names, false)));
     }
 
     private MetadataResponseData metadata(
-            WireCall call, List<Broker.TopicTerms> found, Set<String> missing) {
+            WireCall call, List<TopicCatalog.TopicState> found, Set<String> missing) {
         MetadataResponseData.MetadataResponseBrokerCollection brokers =
                 new MetadataResponseData.MetadataResponseBrokerCollection();
         WireNodes.Reachable there = nodes(call);
@@ -161,7 +147,7 @@ final class ClusterApis<S> {
     }
 
     private MetadataResponseTopic topic(
-            WireCall call, Broker.TopicTerms topic, WireNodes.Reachable there) {
+            WireCall call, TopicCatalog.TopicState topic, WireNodes.Reachable there) {
         List<MetadataResponsePartition> partitions = new ArrayList<>();
         for (int partition = 0; partition < topic.partitions(); partition++) {
             WireNodes.Log log =

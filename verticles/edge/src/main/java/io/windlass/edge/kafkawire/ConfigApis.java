@@ -1,97 +1,195 @@
 package io.windlass.edge.kafkawire;
 
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.spi.queue.Broker;
-import java.util.LinkedHashMap;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.spi.queue.TopicCatalog;
+import io.windlass.kernel.spi.queue.TopicCatalog.Edit;
+import io.windlass.kernel.spi.queue.TopicCatalog.Operation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.AlterConfigsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
-import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
-import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
-import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 
-/** Reports the settings of topics under Kafka's configuration names. */
-final class ConfigApis<S> {
-    static final String RETENTION_MILLIS = "retention.ms";
-    static final String RETENTION_BYTES = "retention.bytes";
+/** Serves the requests that show and change the settings of topics, and show those of brokers. */
+record ConfigApis<S>(Desk<S> desk, WireNodes nodes) {
+    /** The operations in the order of their numbers in the protocol. */
+    private static final List<Operation> OPERATIONS =
+            List.of(Operation.SET, Operation.DELETE, Operation.APPEND, Operation.SUBTRACT);
 
-    /** The config source of a value that is set on the topic itself. */
-    private static final byte OF_TOPIC = 1;
-
-    private final Desk<S> desk;
-
-    ConfigApis(Desk<S> desk) {
-        this.desk = desk;
-    }
+    /** The changes of one topic or broker; reading them may throw Kafka's errors. */
+    private record Resource(byte type, String name, Supplier<List<Edit>> edits) {}
 
     List<WireApi> all() {
-        return List.of(WireApi.of(ApiKeys.DESCRIBE_CONFIGS, 1, 4, Scope.READ, this::describe));
+        return List.of(
+                WireApi.of(ApiKeys.DESCRIBE_CONFIGS, 0, 4, Scope.READ, this::describe),
+                WireApi.of(ApiKeys.ALTER_CONFIGS, 0, 2, Scope.OPERATE, this::replace),
+                WireApi.of(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 0, 1, Scope.OPERATE, this::edit));
     }
 
     private void describe(WireCall call) {
-        List<DescribeConfigsResource> asked =
-                call.data(DescribeConfigsRequestData.class).resources();
+        var asked = call.data(DescribeConfigsRequestData.class);
         List<String> names =
-                asked.stream()
-                        .filter(ConfigApis::isTopic)
-                        .map(DescribeConfigsResource::resourceName)
+                asked.resources().stream()
+                        .filter(one -> one.resourceType() == ConfigResource.Type.TOPIC.id())
+                        .map(one -> one.resourceName())
                         .toList();
-        if (names.isEmpty()) {
-            call.answer(answer(asked, List.of()));
-            return;
-        }
-        Told<Broker.TopicTerms> found = new Told<>();
-        desk.run(
-                desk.broker().topics(call.tenant(), names, found),
-                reply -> call.ifAccepted(reply, () -> call.answer(answer(asked, found.all()))));
+        desk.withTopics(
+                call,
+                names,
+                topics ->
+                        call.answer(
+                                new DescribeConfigsResponseData()
+                                        .setResults(
+                                                asked.resources().stream()
+                                                        .map(one -> described(call, one, topics))
+                                                        .toList())));
     }
 
-    private static boolean isTopic(DescribeConfigsResource resource) {
-        return resource.resourceType() == ConfigResource.Type.TOPIC.id();
-    }
-
-    private static DescribeConfigsResponseData answer(
-            List<DescribeConfigsResource> asked, List<Broker.TopicTerms> found) {
-        return new DescribeConfigsResponseData()
-                .setResults(asked.stream().map(resource -> result(resource, found)).toList());
-    }
-
-    private static DescribeConfigsResult result(
-            DescribeConfigsResource resource, List<Broker.TopicTerms> found) {
-        DescribeConfigsResult result =
-                new DescribeConfigsResult()
+    private DescribeConfigsResponseData.DescribeConfigsResult described(
+            WireCall call,
+            DescribeConfigsRequestData.DescribeConfigsResource resource,
+            Map<String, TopicCatalog.TopicState> topics) {
+        String name = resource.resourceName();
+        var result =
+                new DescribeConfigsResponseData.DescribeConfigsResult()
                         .setResourceType(resource.resourceType())
-                        .setResourceName(resource.resourceName());
-        if (!isTopic(resource)) {
-            return result;
+                        .setResourceName(name);
+        List<ShownConfig> all = List.of();
+        if (resource.resourceType() == ConfigResource.Type.TOPIC.id()) {
+            boolean isAllowed = WireAccess.maySee(call.principal(), name);
+            if (!isAllowed || !topics.containsKey(name)) {
+                Errors error =
+                        isAllowed
+                                ? Errors.UNKNOWN_TOPIC_OR_PARTITION
+                                : Errors.TOPIC_AUTHORIZATION_FAILED;
+                return result.setErrorCode(error.code()).setErrorMessage(error.message());
+            }
+            all = ShownConfig.ofTopic(desk.broker(), topics.get(name));
+        } else if (resource.resourceType() == ConfigResource.Type.BROKER.id() && !name.isEmpty()) {
+            all = ShownConfig.ofBroker(desk.broker(), name, Replication.of(nodes, call));
         }
-        return found.stream()
-                .filter(topic -> topic.name().equals(resource.resourceName()))
-                .findFirst()
-                .map(topic -> result.setConfigs(configs(topic, resource.configurationKeys())))
-                .orElseGet(() -> result.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()));
+        List<String> wanted = resource.configurationKeys();
+        return result.setConfigs(
+                all.stream()
+                        .filter(
+                                one ->
+                                        wanted == null
+                                                || wanted.isEmpty()
+                                                || wanted.contains(one.setting().name()))
+                        .map(
+                                one ->
+                                        one.described(
+                                                call.data(DescribeConfigsRequestData.class),
+                                                call.version()))
+                        .toList());
     }
 
-    private static List<DescribeConfigsResourceResult> configs(
-            Broker.TopicTerms topic, List<String> wanted) {
-        Map<String, String> all = new LinkedHashMap<>();
-        all.put("cleanup.policy", "delete");
-        all.put(RETENTION_MILLIS, Long.toString(topic.retentionMillis()));
-        all.put(RETENTION_BYTES, Long.toString(topic.retentionBytes().orElse(-1L)));
-        all.put("max.message.bytes", "1048588");
-        all.put("message.timestamp.type", "CreateTime");
-        return all.entrySet().stream()
-                .filter(one -> wanted == null || wanted.isEmpty() || wanted.contains(one.getKey()))
-                .map(
-                        one ->
-                                new DescribeConfigsResourceResult()
-                                        .setName(one.getKey())
-                                        .setValue(one.getValue())
-                                        .setConfigSource(OF_TOPIC))
-                .toList();
+    /** As in Kafka, the settings that this request leaves out get their defaults. */
+    private void replace(WireCall call) {
+        var asked = call.data(AlterConfigsRequestData.class);
+        List<Resource> resources =
+                asked.resources().stream()
+                        .map(
+                                one ->
+                                        new Resource(
+                                                one.resourceType(),
+                                                one.resourceName(),
+                                                () ->
+                                                        one.configs().stream()
+                                                                .map(ConfigApis::value)
+                                                                .toList()))
+                        .toList();
+        var items = new AdminItems<>(call, resources, Resource::name, asked.validateOnly());
+        items.run(
+                desk,
+                one -> change(items, one, TopicCatalog.Mode.REPLACE),
+                errors ->
+                        call.answer(
+                                new AlterConfigsResponseData()
+                                        .setResponses(
+                                                items.results(errors, ConfigApis::replaced))));
+    }
+
+    private static Edit value(AlterConfigsRequestData.AlterableConfig config) {
+        return Edit.of(config.name(), Optional.ofNullable(config.value()));
+    }
+
+    private static AlterConfigsResponseData.AlterConfigsResourceResponse replaced(
+            Resource one, ApiError error) {
+        return new AlterConfigsResponseData.AlterConfigsResourceResponse()
+                .setResourceType(one.type)
+                .setResourceName(one.name)
+                .setErrorCode(error.error().code())
+                .setErrorMessage(error.message());
+    }
+
+    private void edit(WireCall call) {
+        var asked = call.data(IncrementalAlterConfigsRequestData.class);
+        List<Resource> resources =
+                asked.resources().stream()
+                        .map(
+                                one ->
+                                        new Resource(
+                                                one.resourceType(),
+                                                one.resourceName(),
+                                                () ->
+                                                        one.configs().stream()
+                                                                .map(ConfigApis::edit)
+                                                                .toList()))
+                        .toList();
+        var items = new AdminItems<>(call, resources, Resource::name, asked.validateOnly());
+        items.run(
+                desk,
+                one -> change(items, one, TopicCatalog.Mode.ALTER),
+                errors ->
+                        call.answer(
+                                new IncrementalAlterConfigsResponseData()
+                                        .setResponses(items.results(errors, ConfigApis::edited))));
+    }
+
+    private static Edit edit(IncrementalAlterConfigsRequestData.AlterableConfig config) {
+        int number = config.configOperation();
+        if (number < 0 || number >= OPERATIONS.size()) {
+            throw Errors.INVALID_REQUEST.exception("there is no operation " + number);
+        }
+        Operation operation = OPERATIONS.get(number);
+        if (config.value() == null && operation != Operation.DELETE) {
+            throw Errors.INVALID_REQUEST.exception(config.name() + " needs a value");
+        }
+        return new Edit(
+                config.name(), operation, operation == Operation.DELETE ? "" : config.value());
+    }
+
+    private static IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse edited(
+            Resource one, ApiError error) {
+        return new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
+                .setResourceType(one.type)
+                .setResourceName(one.name)
+                .setErrorCode(error.error().code())
+                .setErrorMessage(error.message());
+    }
+
+    private Plan<S> change(AdminItems<Resource> items, Resource resource, TopicCatalog.Mode mode) {
+        if (resource.type != ConfigResource.Type.TOPIC.id()) {
+            throw Errors.INVALID_REQUEST.exception(
+                    "only topics can be changed: nodes have their settings in windlass.yaml");
+        }
+        List<Edit> edits = resource.edits.get();
+        Replication.of(nodes, items.call()).check(edits);
+        return desk.broker()
+                .change(
+                        items.call().tenant(),
+                        new TopicCatalog.Change(resource.name, mode, Optional.empty(), edits),
+                        items.isDry());
     }
 }

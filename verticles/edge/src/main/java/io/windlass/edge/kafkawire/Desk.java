@@ -8,8 +8,11 @@ import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.RunService;
 import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.TopicCatalog;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Gives access to the feature that has topics. Any event loop.
@@ -28,17 +31,17 @@ record Desk<S>(Feature<S> feature, Broker<S> broker, RunService service) {
         }
     }
 
-    /** Runs changes of topics side by side; each may take several steps. */
-    void changeAll(List<Verb.Intent<S>> intents, Consumer<List<Reply>> onReplies) {
-        Reply[] replies = new Reply[intents.size()];
+    /** Runs plans side by side. */
+    void runAll(List<Plan<S>> plans, Consumer<List<Reply>> onReplies) {
+        Reply[] replies = new Reply[plans.size()];
         int[] open = {replies.length};
-        if (intents.isEmpty()) {
+        if (plans.isEmpty()) {
             onReplies.accept(List.of());
         }
         for (int i = 0; i < replies.length; i++) {
             int index = i;
             run(
-                    partitions -> new Plan.Execute<>(intents.get(index), Plan.Done::new),
+                    plans.get(i),
                     reply -> {
                         replies[index] = reply;
                         if (--open[0] == 0) {
@@ -46,6 +49,31 @@ record Desk<S>(Feature<S> feature, Broker<S> broker, RunService service) {
                         }
                     });
         }
+    }
+
+    /** Looks topics up and continues with them by name; a failure refuses the call. */
+    void withTopics(
+            WireCall call,
+            List<String> names,
+            Consumer<Map<String, TopicCatalog.TopicState>> then) {
+        if (names.isEmpty()) {
+            then.accept(Map.of());
+            return;
+        }
+        Told<TopicCatalog.TopicState> found = new Told<>();
+        run(
+                broker.topics(call.tenant(), names.stream().distinct().toList(), found),
+                reply ->
+                        call.ifAccepted(
+                                reply,
+                                () ->
+                                        then.accept(
+                                                found.all().stream()
+                                                        .collect(
+                                                                Collectors.toMap(
+                                                                        TopicCatalog.TopicState
+                                                                                ::name,
+                                                                        one -> one)))));
     }
 
     void submit(Verb.Intent<S> intent, Consumer<Reply> onReply) {

@@ -91,7 +91,7 @@ final class OffsetApis<S> {
                 .setPartitionIndex(partition)
                 .setErrorCode(WireErrors.of(found.trouble()).code())
                 .setOffset(found.offset())
-                .setTimestamp(found.offset() < 0 ? -1 : Math.max(-1, found.timeMillis()));
+                .setTimestamp(found.timeMillis());
     }
 
     /** Answers OffsetForLeaderEpoch with each partition's end, since a partition has one epoch. */

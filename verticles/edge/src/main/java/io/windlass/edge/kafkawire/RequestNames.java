@@ -1,11 +1,7 @@
 package io.windlass.edge.kafkawire;
 
 import java.util.stream.Stream;
-import org.apache.kafka.common.message.CreatePartitionsRequestData;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
-import org.apache.kafka.common.message.DeleteTopicsRequestData;
-import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -38,16 +34,6 @@ final class RequestNames {
             case OFFSET_COMMIT ->
                     call.data(OffsetCommitRequestData.class).topics().stream()
                             .map(one -> one.name());
-            case CREATE_TOPICS ->
-                    call.data(CreateTopicsRequestData.class).topics().stream()
-                            .map(one -> one.name());
-            case CREATE_PARTITIONS ->
-                    call.data(CreatePartitionsRequestData.class).topics().stream()
-                            .map(one -> one.name());
-            case DELETE_TOPICS -> call.data(DeleteTopicsRequestData.class).topicNames().stream();
-            case DESCRIBE_CONFIGS ->
-                    call.data(DescribeConfigsRequestData.class).resources().stream()
-                            .map(one -> one.resourceName());
             default -> Stream.empty();
         };
     }

@@ -15,11 +15,19 @@ final class WireAccess {
 
     /** Requests that any key of the queue needs; their answers leave out what it may not see. */
     private static final Set<ApiKeys> OF_EVERY_CLIENT =
-            Set.of(ApiKeys.METADATA, ApiKeys.DESCRIBE_CLUSTER);
+            Set.of(ApiKeys.METADATA, ApiKeys.DESCRIBE_CLUSTER, ApiKeys.DESCRIBE_CONFIGS);
 
     /** Requests that name nothing, or whose handlers check each name. */
     private static final Set<ApiKeys> WITH_ANY_PREFIX =
-            Set.of(ApiKeys.PRODUCE, ApiKeys.INIT_PRODUCER_ID, ApiKeys.LIST_GROUPS);
+            Set.of(
+                    ApiKeys.PRODUCE,
+                    ApiKeys.INIT_PRODUCER_ID,
+                    ApiKeys.LIST_GROUPS,
+                    ApiKeys.CREATE_TOPICS,
+                    ApiKeys.DELETE_TOPICS,
+                    ApiKeys.CREATE_PARTITIONS,
+                    ApiKeys.ALTER_CONFIGS,
+                    ApiKeys.INCREMENTAL_ALTER_CONFIGS);
 
     private WireAccess() {}
 

@@ -50,13 +50,13 @@ final class WireApis {
                 messages,
                 Stream.of(
                                 SaslApis.all(),
-                                new TopicApis<>(desk).all(),
+                                new TopicApis<>(desk, nodes).all(),
                                 new ClusterApis<>(desk, nodes).all(),
                                 messages.all(),
                                 new OffsetApis<>(desk).all(),
                                 new MemberApis<>(desk).all(),
                                 new CommitApis<>(desk).all(),
-                                new ConfigApis<>(desk).all(),
+                                new ConfigApis<>(desk, nodes).all(),
                                 new GroupApis<>(desk).all())
                         .flatMap(List::stream));
     }

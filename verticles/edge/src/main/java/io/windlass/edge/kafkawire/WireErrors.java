@@ -4,9 +4,12 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.spi.queue.TopicCatalog;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 
 /** Maps answers to Kafka's error codes. */
 final class WireErrors {
@@ -14,6 +17,8 @@ final class WireErrors {
             Map.ofEntries(
                     Map.entry("topic-not-found", Errors.UNKNOWN_TOPIC_OR_PARTITION),
                     Map.entry("partition-not-found", Errors.UNKNOWN_TOPIC_OR_PARTITION),
+                    Map.entry("topic-exists", Errors.TOPIC_ALREADY_EXISTS),
+                    Map.entry(TopicCatalog.INVALID_CONFIG, Errors.INVALID_CONFIG),
                     Map.entry("partitions-cannot-shrink", Errors.INVALID_PARTITIONS),
                     Map.entry("offset-expired", Errors.OFFSET_OUT_OF_RANGE),
                     Map.entry("offset-ahead", Errors.OFFSET_OUT_OF_RANGE),
@@ -53,6 +58,26 @@ final class WireErrors {
         return error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.KAFKA_STORAGE_ERROR
                 ? Errors.COORDINATOR_NOT_AVAILABLE
                 : error;
+    }
+
+    /**
+     * Like {@link #of(Answer)}, with the reason in words and the errors that clients expect of a
+     * controller.
+     */
+    static ApiError ofAdmin(Answer answer) {
+        if (answer instanceof Unavailable unavailable) {
+            Errors error =
+                    answer.equals(FormatFeature.TOO_NEW) ? Errors.POLICY_VIOLATION : of(answer);
+            return new ApiError(
+                    error == Errors.NOT_LEADER_OR_FOLLOWER ? Errors.NOT_CONTROLLER : error,
+                    unavailable.detail());
+        }
+        if (answer instanceof Rejected rejected) {
+            return new ApiError(of(answer), rejected.rejection().title());
+        }
+        return answer instanceof Malformed malformed
+                ? new ApiError(of(answer), malformed.detail())
+                : ApiError.NONE;
     }
 
     /** Maps to retriable errors where nothing was executed or the outcome is unknown. */

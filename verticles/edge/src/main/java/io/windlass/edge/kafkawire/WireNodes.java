@@ -34,8 +34,24 @@ public interface WireNodes {
         Node controller() {
             return logs.get(0).leader;
         }
+
+        /** The number of copies that every message gets. */
+        int replicas() {
+            return Math.max(
+                    1, logs.stream().mapToInt(log -> log.replicas.size()).min().orElseThrow());
+        }
     }
 
     /** The nodes to advertise to clients; empty if this is the only one. */
     Optional<Reachable> now();
+
+    /** The nodes for a client that has reached this one at {@code here}. */
+    default Reachable from(Address here) {
+        Node node = new Node(1, here);
+        return now().orElseGet(
+                        () ->
+                                new Reachable(
+                                        List.of(node),
+                                        List.of(new Log(node, List.of(1), List.of(1)))));
+    }
 }

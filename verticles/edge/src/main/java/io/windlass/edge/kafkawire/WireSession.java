@@ -3,6 +3,7 @@ package io.windlass.edge.kafkawire;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.RefusedCredentials;
+import io.windlass.edge.listener.Address;
 import java.util.Optional;
 
 /** The client of one connection, and the address at which it reached the node. */
@@ -24,13 +25,11 @@ final class WireSession {
         this.caller = callers.stranger();
     }
 
-    /** The host by which the client reached the node, which is therefore the one to advertise. */
-    String host() {
-        return host;
-    }
-
-    int port() {
-        return port;
+    /**
+     * The address by which the client reached the node, which is therefore the one to advertise.
+     */
+    Address reached() {
+        return new Address(host, port);
     }
 
     FetchWait fetchWait() {

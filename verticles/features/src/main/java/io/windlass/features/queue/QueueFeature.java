@@ -32,6 +32,7 @@ import io.windlass.features.queue.http.TopicEndpoints;
 import io.windlass.features.queue.kafka.KafkaBroker;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.ConfigureTopic;
 import io.windlass.features.queue.topics.ConfirmCopies;
 import io.windlass.features.queue.topics.CopiesConfirmed;
 import io.windlass.features.queue.topics.CopyTopics;
@@ -52,13 +53,12 @@ import io.windlass.features.queue.topics.RetainedEvents;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.features.queue.topics.Sent;
 import io.windlass.features.queue.topics.SentIdsForgotten;
-import io.windlass.features.queue.topics.SpreadTopic;
 import io.windlass.features.queue.topics.StoreIndex;
 import io.windlass.features.queue.topics.StoredTrimmed;
+import io.windlass.features.queue.topics.TopicConfigured;
 import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.features.queue.topics.TopicPut;
 import io.windlass.features.queue.topics.TopicRemoved;
-import io.windlass.features.queue.topics.TopicSpread;
 import io.windlass.features.queue.topics.TopicsCopied;
 import io.windlass.features.queue.topics.Trim;
 import io.windlass.features.queue.topics.TrimStored;
@@ -113,7 +113,7 @@ public final class QueueFeature implements Feature<Topics> {
                     StoreIndex.class,
                     TrimStored.class,
                     TurnIds.class,
-                    SpreadTopic.class,
+                    ConfigureTopic.class,
                     CopyTopics.class,
                     ConfirmCopies.class);
     private static final List<MessageType<Event<Topics>>> EVENTS =
@@ -142,7 +142,7 @@ public final class QueueFeature implements Feature<Topics> {
                     IndexStored.class,
                     StoredTrimmed.class,
                     IdsTurned.class,
-                    TopicSpread.class,
+                    TopicConfigured.class,
                     TopicsCopied.class,
                     CopiesConfirmed.class);
 

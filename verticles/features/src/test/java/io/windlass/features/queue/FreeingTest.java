@@ -53,7 +53,7 @@ class FreeingTest {
                                 .filter(name -> !isFreeing(name))
                                 .toList();
 
-        assertEquals(List.of("PutTopic", "Send", "NumberProducer", "SpreadTopic"), others);
+        assertEquals(List.of("PutTopic", "Send", "NumberProducer", "ConfigureTopic"), others);
     }
 
     private static boolean isFreeing(String command) {

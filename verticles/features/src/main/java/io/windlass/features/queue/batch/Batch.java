@@ -76,6 +76,19 @@ public record Batch(ByteBuffer bytes) {
         return bytes.getInt(COUNT);
     }
 
+    /** The highest timestamp of its messages. */
+    public long maxTimestampMillis() {
+        return bytes.getLong(MAX_TIME);
+    }
+
+    /** Corrects the highest timestamp in place, as Kafka does: some producers leave it out. */
+    public void correctMaxTimestamp(long millis) {
+        if (millis != maxTimestampMillis()) {
+            bytes.putLong(MAX_TIME, millis);
+            bytes.putInt(CRC, Hashes.crc32c(Bytes.array(bytes), ATTRIBUTES, size() - ATTRIBUTES));
+        }
+    }
+
     /** The id of an idempotent producer, or {@link #NO_PRODUCER}. */
     public long producer() {
         return bytes.getLong(PRODUCER);

@@ -45,25 +45,30 @@ public final class RecordBatchReader implements AutoCloseable {
     /**
      * Checks that a batch has exactly the records that it announces, with consecutive offsets, and
      * that each can be decoded. It creates no object for a record.
+     *
+     * @return the highest timestamp of the records
      */
-    public static void check(Batch batch, Unpacker unpacker) throws BatchException {
+    public static long check(Batch batch, Unpacker unpacker) throws BatchException {
         int bytesMax = messageBytesMax(unpacker);
+        long maxMillis = -1;
         try (RecordBatchReader reader = new RecordBatchReader(batch, unpacker)) {
             for (int index = 0; index < batch.count(); index++) {
                 if (reader.next() > bytesMax) {
                     throw BatchException.tooLarge("a message", bytesMax);
                 }
-                reader.check(index);
+                maxMillis = Math.max(maxMillis, reader.check(index));
             }
             if (!reader.in.isAtEnd()) {
                 throw BatchException.invalid("the batch has more records than it says");
             }
         }
+        return maxMillis;
     }
 
-    private void check(int index) throws BatchException {
+    /** Checks the current record, and returns its timestamp. */
+    private long check(int index) throws BatchException {
         in.skip(1);
-        in.number();
+        long timeMillis = firstTimeMillis + in.number();
         if (in.number() != index) {
             throw BatchException.invalid("the offsets of the records are not consecutive");
         }
@@ -76,6 +81,7 @@ public final class RecordBatchReader implements AutoCloseable {
         if (in.position() != end) {
             throw BatchException.invalid("a record has another length than it says");
         }
+        return timeMillis;
     }
 
     /** Begins the next record, and returns its size in bytes. */

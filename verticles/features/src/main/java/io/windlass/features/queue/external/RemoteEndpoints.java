@@ -10,13 +10,12 @@ import io.windlass.features.queue.http.PollRequest;
 import io.windlass.features.queue.http.ReadLetters;
 import io.windlass.features.queue.http.ReadRequest;
 import io.windlass.features.queue.http.SendRequest;
+import io.windlass.features.queue.http.TopicRequest;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.ListTopics;
-import io.windlass.features.queue.topics.PutTopic;
-import io.windlass.features.queue.topics.TopicChange;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
@@ -114,8 +113,8 @@ public final class RemoteEndpoints {
     }
 
     private Endpoint<Topics> change() {
-        RecordRequest<PutTopic> form = form(PutTopic.class);
-        return runs(form, (in, request) -> in.topics().put(TopicChange.of(form, request)));
+        RecordRequest<TopicRequest> form = form(TopicRequest.class);
+        return runs(form, (in, request) -> in.topics().put(TopicRequest.change(form, request)));
     }
 
     private Endpoint<Topics> runs(

@@ -3,7 +3,9 @@ package io.windlass.features.queue.external;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.TopicConfig;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.ConfiguredTopic;
 import io.windlass.features.queue.topics.ListTopics;
 import io.windlass.features.queue.topics.PutTopic;
 import io.windlass.features.queue.topics.RemoveTopic;
@@ -21,6 +23,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Broker.NamedPartition;
 import io.windlass.kernel.spi.queue.Broker.TopicTerms;
+import io.windlass.kernel.spi.queue.RemoteBroker.Session;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -35,34 +38,53 @@ import java.util.function.Supplier;
  */
 record RemoteTopics(Remote remote, Logs logs) {
     Step<Topics> put(TopicChange change) {
-        String name = change.wanted().id().topic();
+        Optional<Answer> fault = change.fault();
+        if (fault.isPresent()) {
+            return new Plan.Done<>(fault.get());
+        }
         return remote.call(
                 kafka -> {
-                    int before = kafka.partitions(name);
-                    PutTopic wanted =
-                            change.over(
-                                    kafka.describe(List.of(name)).stream()
-                                            .findFirst()
-                                            .map(RemoteTopics::retention));
-                    int partitions = wanted.partitions().orElse(Math.max(1, before));
-                    if (partitions < before) {
-                        return new Plan.Done<>(PutTopic.cannotShrink(before));
-                    }
-                    Topic.Retention retention = wanted.retention();
-                    TopicTerms terms =
-                            new TopicTerms(
-                                    name,
-                                    partitions,
-                                    retention.millis(),
-                                    retention.retentionBytes());
-                    kafka.put(terms);
-                    Function<Document, Answer> success =
-                            before == 0 ? Answer::created : Answer::done;
-                    Supplier<Step<Topics>> answer =
-                            () -> shown(List.of(terms), found -> success.apply(found.get(0)));
-                    Step<Topics> mirror = mirror(terms, wanted.maxDeliveries(), answer);
-                    return before == 0 ? forget(name, mirror) : mirror;
+                    Optional<ConfiguredTopic> before =
+                            kafka.describe(List.of(change.id().topic())).stream()
+                                    .findFirst()
+                                    .map(
+                                            terms ->
+                                                    topic(
+                                                            change.id(),
+                                                            terms,
+                                                            Topic.Terms.USUAL_DELIVERIES));
+                    return change.over(
+                            before,
+                            Plan.Done::new,
+                            after -> put(kafka, change, after, before.isEmpty()));
                 });
+    }
+
+    private Step<Topics> put(
+            Session kafka, TopicChange change, ConfiguredTopic after, boolean isNew) {
+        if (after.config().isPresent()) {
+            return new Plan.Done<>(
+                    new Malformed(
+                            FieldType.INVALID_FIELD,
+                            "config",
+                            "with queue.backend=kafka, set config with Kafka's own tools"));
+        }
+        String name = change.id().topic();
+        Topic.Terms wanted = after.topic().terms();
+        TopicTerms terms =
+                new TopicTerms(
+                        name,
+                        wanted.partitions(),
+                        wanted.retention().millis(),
+                        wanted.retention().retentionBytes());
+        kafka.put(terms);
+        Function<Document, Answer> success = isNew ? Answer::created : Answer::done;
+        Step<Topics> mirror =
+                mirror(
+                        terms,
+                        change.maxDeliveries(),
+                        () -> shown(List.of(terms), found -> success.apply(found.get(0))));
+        return isNew ? forget(name, mirror) : mirror;
     }
 
     Step<Topics> show(Topic.Id id) {
@@ -170,7 +192,8 @@ record RemoteTopics(Remote remote, Logs logs) {
                 answer -> answer instanceof Unavailable ? new Plan.Done<>(answer) : then);
     }
 
-    private Step<Topics> shown(List<TopicTerms> found, Function<List<Topic>, Answer> answer) {
+    private Step<Topics> shown(
+            List<TopicTerms> found, Function<List<ConfiguredTopic>, Answer> answer) {
         return logs.lookUp(
                 found,
                 TopicTerms::name,
@@ -178,17 +201,21 @@ record RemoteTopics(Remote remote, Logs logs) {
                 topics -> new Plan.Done<>(answer.apply(topics)));
     }
 
-    private record Describe(Topic.Id id, TopicTerms terms) implements RowLookup<Topics, Topic> {
+    private record Describe(Topic.Id id, TopicTerms terms)
+            implements RowLookup<Topics, ConfiguredTopic> {
         @Override
-        public Topic read(Topics rows, Moment now) {
-            return new Topic(
-                    id,
-                    0,
-                    new Topic.Terms(terms.partitions(), retention(terms), rows.deliveriesMax(id)));
+        public ConfiguredTopic read(Topics rows, Moment now) {
+            return topic(id, terms, rows.deliveriesMax(id));
         }
     }
 
-    private static Answer first(List<Topic> found) {
+    private static ConfiguredTopic topic(Topic.Id id, TopicTerms terms, int deliveries) {
+        return ConfiguredTopic.of(
+                new Topic(id, 0, new Topic.Terms(terms.partitions(), retention(terms), deliveries)),
+                TopicConfig.NONE);
+    }
+
+    private static Answer first(List<ConfiguredTopic> found) {
         return found.isEmpty()
                 ? Answer.rejected(QueueRejection.TOPIC_NOT_FOUND)
                 : Answer.done(found.get(0));

@@ -1,13 +1,12 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.MessageDecoder;
-import io.windlass.features.queue.topics.QueueLog;
+import io.windlass.features.queue.topics.TimeSearch;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.Finding;
@@ -53,7 +52,7 @@ public final class ReadPartition implements Question<Topics> {
         }
         TopicPartition lane = committed.lane(topic.get(), request.partition());
         if (from.isEmpty() && request.sinceAtNanos().isPresent()) {
-            return findTime(committed.indexes.since(lane, request.roundedSinceNanos()), now);
+            return findTime(committed, lane, now);
         }
         long first =
                 from.orElseGet(
@@ -74,20 +73,15 @@ public final class ReadPartition implements Question<Topics> {
         return MessageDecoder.trace(unpacker, BYTES_WANTED, reader -> read(reader, index, first));
     }
 
-    private Finding<Topics> findTime(LaneIndex index, Moment now) {
-        return QueueLog.trace(
-                log -> {
-                    long first =
-                            index.since(log, request.roundedSinceNanos())
-                                    .map(BatchLocation::offset)
-                                    .orElse(index.lane().end());
-                    return rows -> {
-                        long start =
-                                rows.lane(index.lane().id()).map(TopicPartition::start).orElse(0L);
-                        from = OptionalLong.of(Math.max(first, start));
-                        return ask(rows, now);
-                    };
-                });
+    private Finding<Topics> findTime(Topics committed, TopicPartition lane, Moment now) {
+        TimeSearch.Ending then =
+                (rows, hit) -> {
+                    long first = hit.map(TimeSearch.Hit::offset).orElse(lane.end());
+                    long start = rows.lane(lane.id()).map(TopicPartition::start).orElse(0L);
+                    from = OptionalLong.of(Math.max(first, start));
+                    return ask(rows, now);
+                };
+        return new TimeSearch(unpacker, lane.id(), request.sinceMillis(), then).from(committed, 0);
     }
 
     private Function<Topics, Finding<Topics>> read(

@@ -51,8 +51,8 @@ public record ReadRequest(
         return waitMs * NANOS_PER_MILLI;
     }
 
-    /** The requested time in whole milliseconds, as the index has it. */
-    long roundedSinceNanos() {
-        return sinceAtNanos.orElseThrow() / NANOS_PER_MILLI * NANOS_PER_MILLI;
+    /** The requested time in whole milliseconds, as timestamps have it. */
+    long sinceMillis() {
+        return sinceAtNanos.orElseThrow() / NANOS_PER_MILLI;
     }
 }

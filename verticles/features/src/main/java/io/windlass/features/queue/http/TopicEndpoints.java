@@ -8,13 +8,12 @@ import static io.windlass.kernel.record.RecordEndpoint.get;
 import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.ConfiguredTopic;
 import io.windlass.features.queue.topics.ListTopics;
-import io.windlass.features.queue.topics.PutTopic;
 import io.windlass.features.queue.topics.RemoveTopic;
 import io.windlass.features.queue.topics.Sent;
 import io.windlass.features.queue.topics.ShowPartitions;
 import io.windlass.features.queue.topics.ShowTopic;
-import io.windlass.features.queue.topics.TopicChange;
 import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -39,7 +38,8 @@ public final class TopicEndpoints {
     public static List<Endpoint<Topics>> all(Unpacker unpacker, boolean spreads) {
         return List.of(
                 change(spreads),
-                get(802, TOPIC, READ, "Describes a topic").asks(ShowTopic.class, Topic.class),
+                get(802, TOPIC, READ, "Describes a topic")
+                        .asks(ShowTopic.class, ConfiguredTopic.class),
                 Endpoints.gathers(
                         get(803, ALL_PATH, READ, "Lists the topics"),
                         ListTopics.class,
@@ -61,7 +61,8 @@ public final class TopicEndpoints {
     }
 
     private static Endpoint<Topics> change(boolean spreads) {
-        RecordRequest<PutTopic> form = RecordRequest.of(PutTopic.class, Endpoint.Method.PUT, TOPIC);
+        RecordRequest<TopicRequest> form =
+                RecordRequest.of(TopicRequest.class, Endpoint.Method.PUT, TOPIC);
         return new Endpoint<>(
                 801,
                 Endpoint.Method.PUT,
@@ -70,10 +71,13 @@ public final class TopicEndpoints {
                 "Creates a topic, or changes the settings that it names",
                 form.fields(),
                 Optional.empty(),
-                new Verb.Prepare<>(
-                        RecordEndpoint.result(Topic.class),
+                new Verb.Run<>(
+                        RecordEndpoint.result(ConfiguredTopic.class),
                         List.of(Success.DONE, Success.CREATED),
-                        request -> Read.good(TopicChange.of(form, request).preparation(spreads))));
+                        request ->
+                                Read.good(
+                                        TopicPlans.change(
+                                                TopicRequest.change(form, request), spreads))));
     }
 
     private static Endpoint<Topics> remove() {

@@ -6,13 +6,8 @@ import io.windlass.features.queue.batch.RecordBatchReader;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.features.queue.topics.AllTopics;
-import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.features.queue.topics.NumberProducer;
-import io.windlass.features.queue.topics.PutTopic;
-import io.windlass.features.queue.topics.RemoveTopic;
 import io.windlass.features.queue.topics.Send;
-import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
@@ -24,14 +19,11 @@ import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Topics as Kafka's clients see them. */
-public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
+public final class KafkaBroker extends KafkaTopics implements Broker<Topics> {
 
     private final Unpacker unpacker;
-    private final boolean spreads;
 
     public KafkaBroker(Unpacker unpacker, SharedTable.Source tables) {
         this(unpacker, tables, false);
@@ -39,63 +31,8 @@ public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
 
     /** Creates the broker; {@code spreads} tells whether new topics spread over the logs. */
     public KafkaBroker(Unpacker unpacker, SharedTable.Source tables, boolean spreads) {
-        super(tables);
-        this.spreads = spreads;
+        super(tables, spreads);
         this.unpacker = unpacker;
-    }
-
-    @Override
-    public Plan<Topics> topics(
-            int tenant, List<String> names, Consumer<List<TopicTerms>> receiver) {
-        Function<Stream<Topic>, Plan.Step<Topics>> tell =
-                found -> Logs.tell(receiver, found.map(KafkaBroker::terms).toList());
-        if (names.isEmpty()) {
-            return count ->
-                    new Logs(tenant, count)
-                            .readAll(
-                                    new AllTopics(tenant),
-                                    found -> tell.apply(found.stream().flatMap(List::stream)));
-        }
-        return count ->
-                new Logs(tenant, count)
-                        .lookUp(
-                                names,
-                                name -> name,
-                                name -> new FindTopic(new Topic.Id(tenant, name)),
-                                found ->
-                                        tell.apply(
-                                                found.stream()
-                                                        .flatMap(Optional::stream)
-                                                        .map(FindTopic.Found::topic)));
-    }
-
-    private static TopicTerms terms(Topic topic) {
-        Topic.Retention retention = topic.terms().retention();
-        return new TopicTerms(
-                topic.id().topic(),
-                topic.terms().partitions(),
-                retention.millis(),
-                retention.retentionBytes());
-    }
-
-    @Override
-    public Verb.Intent<Topics> putTopic(
-            int tenant,
-            String topic,
-            Optional<Integer> partitions,
-            Optional<Long> retentionMillis,
-            Optional<Long> retentionBytes) {
-        Topic.Retention retention =
-                Topic.Retention.of(
-                        retentionMillis.orElse(Topic.Retention.USUAL.millis()), retentionBytes);
-        return TopicPlans.put(
-                new PutTopic(new Topic.Id(tenant, topic), partitions, retention, Optional.empty()),
-                spreads);
-    }
-
-    @Override
-    public Verb.Intent<Topics> removeTopic(int tenant, String topic) {
-        return TopicPlans.remove(new RemoveTopic(new Topic.Id(tenant, topic)));
     }
 
     @Override
@@ -116,7 +53,7 @@ public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
                     BatchException.UNSOUND, "", "the bytes are not a record batch of version 2");
         }
         try {
-            RecordBatchReader.check(sent, unpacker);
+            sent.correctMaxTimestamp(RecordBatchReader.check(sent, unpacker));
         } catch (BatchException unreadable) {
             return new Read.Bad<>(unreadable.refusal());
         }
@@ -135,7 +72,8 @@ public final class KafkaBroker extends KafkaGroups implements Broker<Topics> {
     @Override
     public Plan<Topics> offsets(
             int tenant, List<TimedOffset> wanted, Consumer<List<TimedOffset>> receiver) {
-        return count -> FindOffsets.inAll(new Logs(tenant, count, spread()), wanted, receiver);
+        return count ->
+                FindOffsets.inAll(unpacker, new Logs(tenant, count, spread()), wanted, receiver);
     }
 
     @Override

@@ -6,6 +6,9 @@ import io.windlass.kernel.answer.Rejection;
 public enum QueueRejection implements Rejection {
     /** The topic does not exist, or was removed. */
     TOPIC_NOT_FOUND(1_801, 404, Retry.NEVER, "There is no such topic"),
+    /** A topic was to be created, and exists. */
+    TOPIC_EXISTS(1_840, 409, Retry.NEVER, "The topic exists already"),
+
     /** The topic has fewer partitions. */
     PARTITION_NOT_FOUND(1_802, 404, Retry.NEVER, "The topic has no such partition"),
     /** The topic has more partitions already. */

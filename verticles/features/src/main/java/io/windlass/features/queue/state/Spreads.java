@@ -38,7 +38,8 @@ public final class Spreads {
     record Share(int topic, int first, int logs) {}
 
     /** The new settings of a topic; empty if it was deleted. */
-    public record Change(int number, Topic.Id id, Optional<Topic.Terms> terms) {}
+    public record Change(
+            int number, Topic.Id id, Optional<Topic.Terms> terms, TopicConfig config) {}
 
     Spreads(TableSource source, Topics topics) {
         this.topics = topics;
@@ -96,7 +97,7 @@ public final class Spreads {
         if (isHome(topic)) {
             int number = topics.next(Counter.SPREAD_CHANGES);
             topics.used(Counter.SPREAD_CHANGES, number);
-            changes.put(new Change(number, topic.id(), terms));
+            changes.put(new Change(number, topic.id(), terms, topics.configs.of(topic)));
         }
         if (terms.isEmpty()) {
             shares.remove(topic.number());
@@ -122,7 +123,7 @@ public final class Spreads {
         if (before.isEmpty()) {
             share(topic, Math.floorMod(log - home, logs), logs);
         }
-        topics.put(topic);
+        topics.put(topic, change.config);
     }
 
     /** The last change that this log has copied from the log {@code home}. */

@@ -38,9 +38,6 @@ public record TopicPartition(
      * @param isDeleted whether the topic is gone, and nothing is kept
      */
     public record Keeping(long nanos, long bytes, boolean isDeleted) {
-        static Keeping of(Topic.Retention terms) {
-            return new Keeping(terms.nanos(), terms.bytes(), false);
-        }
 
         Keeping deleted() {
             return new Keeping(0, 0, true);
@@ -48,8 +45,7 @@ public record TopicPartition(
     }
 
     /** Creates an empty lane. */
-    static TopicPartition empty(Topic topic, int partition) {
-        Keeping keeping = Keeping.of(topic.terms().retention());
+    static TopicPartition empty(Topic topic, int partition, Keeping keeping) {
         return new TopicPartition(new Id(topic.number(), partition), 0, 0, 0, 0, 0, keeping, NEVER);
     }
 

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /** The queue's state: topics and the index of their messages in the log. */
 public final class Topics {
     public static final List<RowType<?>> TABLES =
-            Stream.concat(
-                            Stream.of(
+            Stream.<List<RowType<?>>>of(
+                            List.of(
                                     Topic.ROWS,
                                     Counter.ROWS,
                                     TopicPartition.ROWS,
@@ -24,12 +24,15 @@ public final class Topics {
                                     Delayed.ROWS,
                                     Producer.ROWS,
                                     DeadLetter.ROWS),
-                            Stream.concat(
-                                    ConsumerGroups.TABLES.stream(),
-                                    Stream.concat(
-                                            Stream.<RowType<?>>of(
-                                                    StoredIndex.ROWS, IdWindow.ROWS, UsedId.ROWS),
-                                            Spreads.TABLES.stream())))
+                            ConsumerGroups.TABLES,
+                            List.of(
+                                    StoredIndex.ROWS,
+                                    IdWindow.ROWS,
+                                    UsedId.ROWS,
+                                    TopicConfigs.ROWS),
+                            Spreads.TABLES,
+                            TimeBounds.TABLES)
+                    .flatMap(List::stream)
                     .toList();
 
     private static final int TRIMMED_MAX = 4_096;
@@ -51,6 +54,8 @@ public final class Topics {
     public final Indexes indexes;
     public final MessageIds messageIds;
     public final Spreads spreads;
+    public final TopicConfigs configs;
+    public final TimeBounds timestamps;
     public final OrphanSearch orphans = new OrphanSearch(this);
 
     private final Records<Integer, Counter> counters;
@@ -68,6 +73,8 @@ public final class Topics {
         this.pages = indexes.pages;
         this.messageIds = new MessageIds(source, this);
         this.spreads = new Spreads(source, this);
+        this.configs = new TopicConfigs(source);
+        this.timestamps = new TimeBounds(source, this);
         this.producers = Producer.ROWS.in(source);
         this.producersByUse = producers.sortedBy(Producer::usedAtNanos);
         this.byNumber = topics.sortedBy(Topic::number);
@@ -101,26 +108,39 @@ public final class Topics {
         return count(Counter.CHANGES);
     }
 
+    /** Stores a topic with its config. */
+    public void put(Topic topic, TopicConfig config) {
+        configs.put(topic, config);
+        put(topic);
+    }
+
+    /** Stores a topic, which keeps its config. */
     public void put(Topic topic) {
         Optional<Topic> before = topics.find(topic.id());
         if (before.isEmpty() || before.get().terms().partitions() < topic.terms().partitions()) {
             used(Counter.TOPICS, topic.number());
             used(Counter.CHANGES, next(Counter.CHANGES));
         }
-        TopicPartition.Keeping keeping = TopicPartition.Keeping.of(topic.terms().retention());
+        TopicPartition.Keeping keeping = keeping(topic);
         lanes(topic).forEach(lane -> lanes.put(lane.with(keeping, indexes.oldest(lane))));
         topics.put(topic);
         messageIds.changed(topic);
         spreads.changed(topic, Optional.of(topic.terms()));
     }
 
+    private TopicPartition.Keeping keeping(Topic topic) {
+        return configs.of(topic).keeping(topic.terms().retention());
+    }
+
     /** Removes a topic; its messages are trimmed incrementally. */
     public void remove(Topic topic) {
         topics.remove(topic.id());
         messageIds.removed(topic);
+        configs.remove(topic);
         spreads.changed(topic, Optional.empty());
         used(Counter.CHANGES, next(Counter.CHANGES));
         for (TopicPartition lane : lanes(topic).toList()) {
+            timestamps.remove(lane.id());
             if (lane.isEmpty()) {
                 IndexPage.Id last = IndexPage.Id.of(lane.id(), lane.lastPage());
                 if (pages.contains(last)) {
@@ -155,7 +175,7 @@ public final class Topics {
 
     public TopicPartition lane(Topic topic, int partition) {
         return lanes.find(new TopicPartition.Id(topic.number(), partition))
-                .orElseGet(() -> TopicPartition.empty(topic, partition));
+                .orElseGet(() -> TopicPartition.empty(topic, partition, keeping(topic)));
     }
 
     /** A partition of this log by the name of its topic. */

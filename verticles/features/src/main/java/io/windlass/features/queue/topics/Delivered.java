@@ -36,6 +36,9 @@ public record Delivered(Deliver cause, long offset) implements QueueEvent {
                             message.bytes(),
                             moment.timeNanos());
             state.append(lane, place, 1);
+            // Its timestamp is the time of delivery that was asked for.
+            state.timestamps.add(
+                    lane, place, 1, message.deliverAtNanos() / BatchLocation.NANOS_PER_MILLI);
             message.sentId().flatMap(state.sentIds::find).ifPresent(id -> put(state, id));
         }
     }

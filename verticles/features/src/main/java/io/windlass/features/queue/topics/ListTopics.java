@@ -32,7 +32,7 @@ public record ListTopics(
 
     /** A page of the list. */
     public record Page(
-            @Property("The topics.") List<Topic> topics,
+            @Property("The topics.") List<ConfiguredTopic> topics,
             @Property(
                             value = "The cursor of the next page; null on the last page.",
                             example = "invoices",
@@ -41,7 +41,7 @@ public record ListTopics(
             implements RecordDocument {}
 
     public Verb.Gathering<Topics> gathering() {
-        List<Topic> found = new ArrayList<>();
+        List<ConfiguredTopic> found = new ArrayList<>();
         return new Verb.Gathering<>() {
             @Override
             public BoundLookup<Topics> question(int index) {
@@ -56,17 +56,19 @@ public record ListTopics(
     }
 
     /** The requested page of all topics. */
-    public Answer page(List<Topic> all) {
-        List<Topic> rest =
+    public Answer page(List<ConfiguredTopic> all) {
+        List<ConfiguredTopic> rest =
                 all.stream()
-                        .filter(topic -> isAfterCursor(topic.id().topic()))
-                        .sorted(Comparator.comparing(topic -> topic.id().topic()))
+                        .filter(one -> isAfterCursor(one.topic().id().topic()))
+                        .sorted(Comparator.comparing(one -> one.topic().id().topic()))
                         .toList();
         if (rest.size() <= limit) {
             return Answer.done(new Page(rest, Optional.empty()));
         }
         return Answer.done(
-                new Page(rest.subList(0, limit), Optional.of(rest.get(limit - 1).id().topic())));
+                new Page(
+                        rest.subList(0, limit),
+                        Optional.of(rest.get(limit - 1).topic().id().topic())));
     }
 
     public boolean isAfterCursor(String name) {

@@ -13,7 +13,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
 
-/** Creates a topic or changes its settings. */
+/** Creates a topic or changes its terms in format 2; see {@link ConfigureTopic}. */
 @Message(value = 0x0801, format = 2)
 public record PutTopic(
         Topic.Id id,
@@ -72,7 +72,7 @@ public record PutTopic(
     }
 
     /** The settings that result for a topic; {@code before} is empty for a new one. */
-    Topic.Terms terms(Optional<Topic> before) {
+    private Topic.Terms terms(Optional<Topic> before) {
         Optional<Topic.Terms> old = before.map(Topic::terms);
         return new Topic.Terms(
                 partitions.or(() -> old.map(Topic.Terms::partitions)).orElse(1),

@@ -87,6 +87,8 @@ public record Sent(Send cause, List<Put> puts) implements QueueEvent {
                             put.offset, moment.sequence(), part, bytes, moment.timeNanos());
             state.append(lane, place, sent.batch().count());
             state.count(lane, sent.batch(), place);
+            state.timestamps.add(
+                    lane, place, sent.batch().count(), sent.batch().maxTimestampMillis());
         }
     }
 

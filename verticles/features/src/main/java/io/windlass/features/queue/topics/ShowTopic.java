@@ -11,6 +11,6 @@ import io.windlass.kernel.rule.Moment;
 public record ShowTopic(Topic.Id id) implements Question<Topics> {
     @Override
     public Finding<Topics> ask(Topics committed, Moment now) {
-        return Finding.found(committed.topics.find(id), QueueRejection.TOPIC_NOT_FOUND);
+        return Finding.found(ConfiguredTopic.find(committed, id), QueueRejection.TOPIC_NOT_FOUND);
     }
 }

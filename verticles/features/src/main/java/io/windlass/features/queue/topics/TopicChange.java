@@ -1,52 +1,93 @@
 package io.windlass.features.queue.topics;
 
+import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
-import io.windlass.kernel.record.RecordRequest;
-import java.util.ArrayList;
+import io.windlass.features.queue.state.TopicSetting;
+import io.windlass.features.queue.state.TopicSettings;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.spi.queue.TopicCatalog.Edit;
+import io.windlass.kernel.spi.queue.TopicCatalog.Mode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
-/**
- * A {@code PUT} of a topic, which keeps the limits of retention that it does not name.
- *
- * @param wanted has the defaults in their place
- */
-public record TopicChange(PutTopic wanted, boolean namesHours, boolean namesBytes) {
-    public static TopicChange of(RecordRequest<PutTopic> form, Request request) {
-        return new TopicChange(
-                form.read(request),
-                form.names(request, "retention_hours"),
-                form.names(request, "retention_bytes"));
+/** The creation or change of a topic. It keeps what it does not name. */
+public record TopicChange(
+        Topic.Id id,
+        Mode mode,
+        Optional<Integer> partitions,
+        Optional<Integer> maxDeliveries,
+        List<Edit> edits) {
+    private static final int CHARS_MAX = 100;
+
+    /** The refusal that needs no rows. It comes first, and bounds the size of the command. */
+    public Optional<Answer> fault() {
+        Set<String> names = new HashSet<>();
+        for (Edit edit : edits) {
+            String name = edit.name().substring(0, Math.min(CHARS_MAX, edit.name().length()));
+            if (TopicSetting.named(name).isEmpty()) {
+                return Optional.of(TopicSetting.refusal(name, "is no setting of topics"));
+            }
+            if (!names.add(name)) {
+                return Optional.of(TopicSetting.refusal(name, "is given twice"));
+            }
+            if (edit.value().length() > CHARS_MAX) {
+                return Optional.of(TopicSetting.refusal(name, "has too long a value"));
+            }
+        }
+        return Optional.empty();
     }
 
-    /** The command for a topic with the retention {@code now}; empty if the topic is new. */
-    public PutTopic over(Optional<Topic.Retention> now) {
-        Topic.Retention named = wanted.retention();
-        Topic.Retention kept = now.orElse(named);
-        return new PutTopic(
-                wanted.id(),
-                wanted.partitions(),
-                new Topic.Retention(
-                        (namesHours ? named : kept).retentionHours(),
-                        (namesBytes ? named : kept).retentionBytes()),
-                wanted.maxDeliveries());
-    }
-
-    /** Reads the topic, then changes it. */
-    public Verb.Preparation<Topics> preparation(boolean spreads) {
-        List<Topic.Retention> now = new ArrayList<>();
-        BoundLookup<Topics> read =
-                new FindTopic(wanted.id())
-                        .into(
-                                found ->
-                                        found.ifPresent(
-                                                one -> now.add(one.topic().terms().retention())));
-        return new Verb.Preparation<>(
-                new Verb.Inquiry<>(wanted.id().route(), read),
-                () -> TopicPlans.put(over(now.stream().findFirst()), spreads));
+    /**
+     * Applies the change to a topic.
+     *
+     * @param before empty if there is none
+     * @param then takes the result, in which a new topic has the number 0
+     */
+    public <R> R over(
+            Optional<ConfiguredTopic> before,
+            Function<Answer, R> refuse,
+            Function<ConfiguredTopic, R> then) {
+        if (before.isPresent() ? mode == Mode.CREATE : mode == Mode.ALTER || mode == Mode.REPLACE) {
+            return refuse.apply(
+                    Answer.rejected(
+                            before.isPresent()
+                                    ? QueueRejection.TOPIC_EXISTS
+                                    : QueueRejection.TOPIC_NOT_FOUND));
+        }
+        Topic old =
+                before.map(ConfiguredTopic::topic)
+                        .orElseGet(
+                                () ->
+                                        new Topic(
+                                                id,
+                                                0,
+                                                new Topic.Terms(
+                                                        1,
+                                                        Topic.Retention.USUAL,
+                                                        Topic.Terms.USUAL_DELIVERIES)));
+        int least = old.terms().partitions();
+        if (partitions.orElse(least) < least) {
+            return refuse.apply(PutTopic.cannotShrink(least));
+        }
+        Read<TopicSettings> edited =
+                before.filter(one -> mode != Mode.REPLACE)
+                        .map(ConfiguredTopic::settings)
+                        .orElse(TopicSettings.USUAL)
+                        .edited(edits);
+        if (edited instanceof Read.Bad<TopicSettings> bad) {
+            return refuse.apply(bad.why());
+        }
+        TopicSettings settings = ((Read.Good<TopicSettings>) edited).value();
+        Topic.Terms terms =
+                new Topic.Terms(
+                        partitions.orElse(least),
+                        settings.retention(),
+                        maxDeliveries.orElse(old.terms().maxDeliveries()));
+        return then.apply(
+                ConfiguredTopic.of(new Topic(id, old.number(), terms), settings.config()));
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.queue.topics;
 
+import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Spreads;
 import io.windlass.features.queue.state.Topic;
@@ -30,32 +31,68 @@ public final class TopicPlans {
     private TopicPlans() {}
 
     /**
-     * Creates or changes a topic.
-     *
-     * @param spreads whether a new topic spreads over the logs; during an upgrade none does
+     * Creates or changes a topic; {@code spreads} tells whether a new one spreads over the logs.
      */
-    public static Verb.Intent<Topics> put(PutTopic put, boolean spreads) {
-        return intent(
-                put.id(),
-                put,
-                logs ->
-                        spreads
-                                ? spread(put, logs)
-                                : execute(put.id(), put, answer -> whenCopied(put.id(), answer)));
+    public static Plan<Topics> change(TopicChange change, boolean spreads) {
+        return count ->
+                change.fault()
+                        .<Plan.Step<Topics>>map(Plan.Done::new)
+                        .orElseGet(
+                                () ->
+                                        new Plan.Execute<>(
+                                                intent(
+                                                        change.id(),
+                                                        new ConfigureTopic(change, 1),
+                                                        logs -> spread(change, spreads ? logs : 1)),
+                                                answer ->
+                                                        answer.equals(FormatFeature.TOO_NEW)
+                                                                ? read(
+                                                                        change,
+                                                                        count,
+                                                                        TopicPlans::inFormat2)
+                                                                : new Plan.Done<>(answer)));
     }
 
-    private static Plan.Step<Topics> spread(PutTopic put, int logs) {
+    /** Tells whether a change would be refused. */
+    public static Plan<Topics> check(TopicChange change) {
+        return count ->
+                change.fault()
+                        .<Plan.Step<Topics>>map(Plan.Done::new)
+                        .orElseGet(() -> read(change, count, after -> new Plan.Done<>(Logs.DONE)));
+    }
+
+    private static Plan.Step<Topics> read(
+            TopicChange change, int logs, Function<ConfiguredTopic, Plan.Step<Topics>> then) {
+        return new Logs(change.id().tenant(), logs)
+                .lookUp(
+                        List.of(change.id()),
+                        Topic.Id::topic,
+                        ConfiguredTopic.Find::new,
+                        found -> change.over(found.get(0), Plan.Done::new, then));
+    }
+
+    /** During an upgrade a topic has no config, and a new one stays in its home. */
+    private static Plan.Step<Topics> inFormat2(ConfiguredTopic after) {
+        Topic.Terms terms = after.topic().terms();
+        PutTopic put =
+                new PutTopic(
+                        after.topic().id(),
+                        Optional.of(terms.partitions()),
+                        terms.retention(),
+                        Optional.of(terms.maxDeliveries()));
+        return after.settings().fitsFormat2()
+                ? execute(put.id(), put, Plan.Done::new)
+                : new Plan.Done<>(FormatFeature.TOO_NEW);
+    }
+
+    private static Plan.Step<Topics> spread(TopicChange change, int logs) {
         return execute(
-                put.id(),
-                new SpreadTopic(put, logs),
-                answer -> {
-                    if (answer.equals(FormatFeature.TOO_NEW)) {
-                        return execute(put.id(), put, Plan.Done::new);
-                    }
-                    return answer.equals(SpreadTopic.STILL_THERE)
-                            ? new Plan.Retry<>(() -> spread(put, logs), answer)
-                            : whenCopied(put.id(), answer);
-                });
+                change.id(),
+                new ConfigureTopic(change, logs),
+                answer ->
+                        answer.equals(ConfigureTopic.STILL_THERE)
+                                ? new Plan.Retry<>(() -> spread(change, logs), answer)
+                                : whenCopied(change.id(), answer));
     }
 
     public static Verb.Intent<Topics> remove(RemoveTopic remove) {

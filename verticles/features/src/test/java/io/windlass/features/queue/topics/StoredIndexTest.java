@@ -39,13 +39,20 @@ class StoredIndexTest {
         shop.send("orders", "value", "late", "deliver_at", "2027-01-15T08:00:00.100Z");
         for (int page = 0; page < 3; page++) {
             shop.tick(1);
+            // A time of delivery that has passed gives the messages their timestamp.
+            String time = "2027-01-15T08:00:00." + (200 + 250 * page) + "Z";
             shop.sendAll(
                     "orders",
                     IntStream.range(page * PAGE, (page + 1) * PAGE)
                             .mapToObj(
                                     i ->
                                             Map.<String, Object>of(
-                                                    "message_id", "m" + i, "value", "v" + i))
+                                                    "message_id",
+                                                    "m" + i,
+                                                    "value",
+                                                    "v" + i,
+                                                    "deliver_at",
+                                                    time))
                             .toList());
         }
         shop.tick(2);

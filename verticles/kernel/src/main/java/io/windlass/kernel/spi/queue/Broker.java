@@ -16,12 +16,15 @@ import java.util.function.Consumer;
  *
  * @param <S> the state of the feature
  */
-public interface Broker<S> extends ReaderGroups<S> {
+public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
     /** The time that asks {@link #offsets} for the offset of the next new message. */
     long LATEST = -1;
 
     /** The time that asks {@link #offsets} for the offset of the oldest message. */
     long EARLIEST = -2;
+
+    /** The time that asks {@link #offsets} for the first message with the highest timestamp. */
+    long HIGHEST = -3;
 
     /**
      * The configuration of a topic.
@@ -63,25 +66,12 @@ public interface Broker<S> extends ReaderGroups<S> {
             boolean hasMore) {}
 
     /**
-     * The offset for a time in milliseconds since 1970, or for {@link #LATEST} or {@link
-     * #EARLIEST}.
+     * The first message whose timestamp is at least {@code timeMillis}, which may also be {@link
+     * #LATEST}, {@link #EARLIEST} or {@link #HIGHEST}. A result has the timestamp of that message,
+     * and -1 for what is missing.
      */
     record TimedOffset(
             NamedPartition lane, long timeMillis, long offset, Optional<String> trouble) {}
-
-    /** The topics with these names, or all of them if there are no names. */
-    Plan<S> topics(int tenant, List<String> names, Consumer<List<TopicTerms>> receiver);
-
-    /** Creates a topic or changes its configuration; omitted settings stay unchanged. */
-    Verb.Intent<S> putTopic(
-            int tenant,
-            String topic,
-            Optional<Integer> partitions,
-            Optional<Long> retentionMillis,
-            Optional<Long> retentionBytes);
-
-    /** Removes a topic. */
-    Verb.Intent<S> removeTopic(int tenant, String topic);
 
     /**
      * Adds a record batch. Its answer has the member {@code results} with the {@code offset}. The

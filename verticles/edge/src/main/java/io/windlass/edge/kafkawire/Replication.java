@@ -1,0 +1,58 @@
+package io.windlass.edge.kafkawire;
+
+import io.windlass.kernel.spi.queue.TopicCatalog;
+import java.util.List;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Refuses wishes for more copies than the logs of the queue make. A topic always has the replicas
+ * of its logs.
+ */
+record Replication(WireNodes.Reachable nodes) {
+    static Replication of(WireNodes nodes, WireCall call) {
+        return new Replication(nodes.from(call.session().reached()));
+    }
+
+    int replicas() {
+        return nodes.replicas();
+    }
+
+    /** The replicas that have a message when it is acknowledged. */
+    int majority() {
+        return replicas() / 2 + 1;
+    }
+
+    /** Checks a replication factor; -1 asks for the default. */
+    void checkFactor(int factor) {
+        if (factor > replicas() || factor == 0 || factor < -1) {
+            throw Errors.INVALID_REPLICATION_FACTOR.exception(
+                    "the replication factor can be at most "
+                            + replicas()
+                            + ", the replicas of the queue's logs");
+        }
+    }
+
+    void checkAssignment(List<Integer> brokers) {
+        if (!nodes.logs().stream().allMatch(log -> log.replicas().containsAll(brokers))) {
+            throw Errors.INVALID_REPLICA_ASSIGNMENT.exception(
+                    "the brokers "
+                            + brokers
+                            + " do not have all logs of the queue: assign no replicas");
+        }
+    }
+
+    void check(List<TopicCatalog.Edit> edits) {
+        for (TopicCatalog.Edit edit : edits) {
+            String value = edit.value().strip();
+            if (edit.name().equals(TopicCatalog.MIN_IN_SYNC)
+                    && value.matches("\\+?[0-9]{1,18}")
+                    && Long.parseLong(value) > majority()) {
+                throw Errors.INVALID_CONFIG.exception(
+                        edit.name()
+                                + " can be at most "
+                                + majority()
+                                + ": a message is acknowledged when most replicas have it");
+            }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.windlass.features.queue.http;
+
+import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.TopicConfig;
+import io.windlass.features.queue.state.TopicSetting;
+import io.windlass.features.queue.topics.ConfigType;
+import io.windlass.features.queue.topics.PutTopic;
+import io.windlass.features.queue.topics.TopicChange;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordRequest;
+import io.windlass.kernel.spi.queue.TopicCatalog.Edit;
+import io.windlass.kernel.spi.queue.TopicCatalog.Mode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The {@code PUT} of a topic. */
+public record TopicRequest(
+        PutTopic terms,
+        @Property(
+                        value = "Further settings, by Kafka's names; null stands for the default.",
+                        example = "{\"cleanup.policy\":\"compact\"}",
+                        type = ConfigType.class)
+                Optional<TopicConfig> config) {
+
+    /** The change of the settings that a request names. */
+    public static TopicChange change(RecordRequest<TopicRequest> form, Request request) {
+        TopicRequest read = form.read(request);
+        Topic.Retention retention = read.terms.retention();
+        List<Edit> edits = new ArrayList<>();
+        if (form.names(request, "retention_hours")) {
+            edits.add(
+                    Edit.of(TopicSetting.RETENTION_MILLIS.name(), Optional.of(retention.millis())));
+        }
+        if (form.names(request, "retention_bytes")) {
+            edits.add(Edit.of(TopicSetting.RETENTION_BYTES.name(), retention.retentionBytes()));
+        }
+        for (TopicConfig.Entry entry : read.config.orElse(TopicConfig.NONE).entries()) {
+            edits.add(
+                    Edit.of(
+                            entry.name(),
+                            Optional.of(entry.value()).filter(value -> !value.isEmpty())));
+        }
+        return new TopicChange(
+                read.terms.id(),
+                Mode.PUT,
+                read.terms.partitions(),
+                read.terms.maxDeliveries(),
+                edits);
+    }
+}

@@ -1,0 +1,90 @@
+package io.windlass.features.queue.kafka;
+
+import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.TopicSetting;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.AllTopics;
+import io.windlass.features.queue.topics.ConfiguredTopic;
+import io.windlass.features.queue.topics.RemoveTopic;
+import io.windlass.features.queue.topics.TopicChange;
+import io.windlass.features.queue.topics.TopicPlans;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.spi.queue.TopicCatalog;
+import io.windlass.server.settings.Setting;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The administration of topics as Kafka's clients see it. */
+public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<Topics> {
+    private static final List<Setting> SETTINGS =
+            TopicSetting.ALL.stream().map(TopicSetting::shown).toList();
+
+    private final boolean spreads;
+
+    KafkaTopics(SharedTable.Source tables, boolean spreads) {
+        super(tables);
+        this.spreads = spreads;
+    }
+
+    @Override
+    public List<Setting> settings() {
+        return SETTINGS;
+    }
+
+    @Override
+    public Plan<Topics> topics(
+            int tenant, List<String> names, Consumer<List<TopicState>> receiver) {
+        Function<Stream<ConfiguredTopic>, Plan.Step<Topics>> tell =
+                found -> Logs.tell(receiver, found.map(KafkaTopics::state).toList());
+        if (names.isEmpty()) {
+            return count ->
+                    new Logs(tenant, count)
+                            .readAll(
+                                    new AllTopics(tenant),
+                                    found -> tell.apply(found.stream().flatMap(List::stream)));
+        }
+        return count ->
+                new Logs(tenant, count)
+                        .lookUp(
+                                names,
+                                name -> name,
+                                name -> new ConfiguredTopic.Find(new Topic.Id(tenant, name)),
+                                found -> tell.apply(found.stream().flatMap(Optional::stream)));
+    }
+
+    /** The home of a name never gives a number twice, so both together identify a topic. */
+    private static TopicState state(ConfiguredTopic found) {
+        Topic topic = found.topic();
+        Id128 id =
+                Hashes.ofTenantText(topic.id().tenant(), topic.id().topic() + " " + topic.number());
+        return new TopicState(
+                topic.id().topic(), id, topic.terms().partitions(), found.settings().byName());
+    }
+
+    @Override
+    public Plan<Topics> change(int tenant, Change wanted, boolean isDry) {
+        TopicChange change =
+                new TopicChange(
+                        new Topic.Id(tenant, wanted.topic()),
+                        wanted.mode(),
+                        wanted.partitions(),
+                        Optional.empty(),
+                        wanted.edits());
+        return isDry ? TopicPlans.check(change) : TopicPlans.change(change, spreads);
+    }
+
+    @Override
+    public Plan<Topics> removeTopic(int tenant, String topic) {
+        return count ->
+                new Plan.Execute<>(
+                        TopicPlans.remove(new RemoveTopic(new Topic.Id(tenant, topic))),
+                        Plan.Done::new);
+    }
+}

@@ -1,0 +1,46 @@
+package io.windlass.features.queue.state;
+
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.table.TableSource;
+
+/** The {@link TopicConfig} of each topic that was created or changed in format 3. */
+public final class TopicConfigs {
+    static final RecordTable<Integer, Row> ROWS =
+            RecordTable.of("topic-configs", Integer.class, Row.class)
+                    .ownedBy(Topic.ROWS, Topic::number, Row::topic);
+
+    private final Records<Integer, Row> rows;
+
+    record Row(int topic, TopicConfig config) {}
+
+    TopicConfigs(TableSource source) {
+        this.rows = ROWS.in(source);
+    }
+
+    public TopicConfig of(Topic topic) {
+        return of(topic.number());
+    }
+
+    /** The config of the topic with this number. */
+    public TopicConfig of(int topic) {
+        return rows.find(topic).map(Row::config).orElse(TopicConfig.NONE);
+    }
+
+    /**
+     * Whether a topic has a row, so that released events may do more for it than their release did.
+     */
+    boolean has(int topic) {
+        return rows.contains(topic);
+    }
+
+    void put(Topic topic, TopicConfig config) {
+        rows.put(new Row(topic.number(), config));
+    }
+
+    void remove(Topic topic) {
+        if (has(topic.number())) {
+            rows.remove(topic.number());
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.windlass.features.queue.topics;
+
+import io.windlass.features.queue.state.Counter;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+
+/**
+ * Creates a topic or changes its settings.
+ *
+ * @param logs the number of logs over which a new topic is spread
+ */
+@Message(value = 0x0830, format = 3)
+public record ConfigureTopic(TopicChange change, int logs) implements QueueCommand {
+    /** The answer while other logs may still take messages for a deleted topic of that name. */
+    static final Unavailable STILL_THERE =
+            new Unavailable(
+                    Unavailable.Reason.REPLICA_BEHIND,
+                    "a topic of this name is being deleted: send the same request again");
+
+    @Override
+    public boolean isOpening() {
+        return true;
+    }
+
+    /** A change of a topic may shorten its retention. */
+    @Override
+    public boolean isFreeing(Topics state, boolean hasReserve) {
+        return state.topics.contains(change.id());
+    }
+
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        Optional<ConfiguredTopic> before = ConfiguredTopic.find(state, change.id());
+        return change.over(before, Outcome::answered, after -> decide(state, before, after));
+    }
+
+    private Outcome<Topics> decide(
+            Topics state, Optional<ConfiguredTopic> before, ConfiguredTopic after) {
+        if (before.filter(after::equals).isPresent()) {
+            return Outcome.answered(Answer.done(after));
+        }
+        boolean isSpread = before.map(one -> state.spreads.has(one.topic())).orElse(logs > 1);
+        if (isSpread && state.spreads.isFull()) {
+            return Outcome.answered(PutTopic.LOG_BEHIND);
+        }
+        if (isSpread && before.isEmpty() && state.spreads.isChanging(change.id())) {
+            return Outcome.answered(STILL_THERE);
+        }
+        int number = before.isEmpty() ? state.next(Counter.TOPICS) : after.topic().number();
+        return Outcome.logged(
+                new TopicConfigured(
+                        this,
+                        number,
+                        after.topic().terms(),
+                        after.settings().config(),
+                        before.isEmpty()));
+    }
+}
