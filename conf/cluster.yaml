@@ -12,6 +12,8 @@ peers:
     - ledger-1=10.0.0.1:7100
     - ledger-2=10.0.0.2:7100
     - ledger-3=10.0.0.3:7100
+  replicas: 3       # the copies of each partition, so that further nodes add room. In a cluster that has
+                    # run without it, no copy moves before POST /v1/cluster/rebalance
   tls:              # mutual TLS, from three PEM files that are reloaded without a restart. Without it,
                     # anyone who reaches the port is trusted as a node
     certificate: "" # /etc/windlass/node.crt

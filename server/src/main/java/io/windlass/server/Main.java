@@ -158,8 +158,8 @@ public final class Main {
         end(
                 0,
                 "this node was removed from the cluster, and its partitions are on other nodes."
-                        + " Take it out of peers.nodes on all nodes; to add it again, empty its"
-                        + " data.dir");
+                        + " Take it out of peers.nodes where it is listed; to add it again, empty"
+                        + " its data.dir");
     }
 
     private static void stop(Node node) {

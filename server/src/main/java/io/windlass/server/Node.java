@@ -87,7 +87,13 @@ final class Node {
                         .map(settings -> new PeerNetwork(vertx, settings, registry));
         this.live =
                 new LiveLocations(
-                        config, vertx, engines, this::link, disk.root(), this::trailBytes);
+                        config,
+                        vertx,
+                        engines,
+                        this::link,
+                        others(),
+                        disk.root(),
+                        this::trailBytes);
         this.features = features(maker);
         this.storage = new NodeStorage(config, disk, peers, this::leadsMoney);
         this.machine =
@@ -108,15 +114,7 @@ final class Node {
                         partitions::standings,
                         onDiskFailure);
         service.whenMissing(partitions::foundMissing);
-        peers.ifPresent(
-                others -> {
-                    service.join(
-                            others,
-                            features,
-                            partitions::partition,
-                            new Relays.Budget(config.memory().pool(MemoryPart.REPLIES)));
-                    others.whenUnknown(partitions::spokenTo);
-                });
+        peers.ifPresent(this::join);
         live.join(service, features, partitions);
         live.register(registry);
         OutboundWiring out = new OutboundWiring(vertx, service, features, config.access().egress());
@@ -125,6 +123,15 @@ final class Node {
         out.open(metrics.outside(), machine.clock());
         engines.announce(service, features, metrics.outside());
         this.ports = ports();
+    }
+
+    private void join(PeerNetwork others) {
+        service.join(
+                others,
+                features,
+                partitions::partition,
+                new Relays.Budget(config.memory().pool(MemoryPart.REPLIES)));
+        others.whenUnknown(partitions::spokenTo);
     }
 
     private List<Feature<?>> features(Features.Maker maker) {
@@ -158,6 +165,7 @@ final class Node {
      * first: transfers do not wait for other groups. Completes with the HTTP port when ready.
      */
     Future<Integer> start() {
+        partitions.placement().awaitFiles(one -> live.isWhole(one) && metrics.isWhole(one));
         Upgrade upgrade = new Upgrade(peers, service);
         NodeBudget budget =
                 new NodeBudget(config, disk.budget(), features, partitions, metrics::shortage);
@@ -213,6 +221,7 @@ final class Node {
                 out,
                 disk.root(),
                 this::link,
+                others(),
                 partitions,
                 this::hasDiskRoom);
     }
@@ -230,6 +239,10 @@ final class Node {
 
     private long trailBytes() {
         return hasDiskRoom() ? config.memory().pool(MemoryPart.COMMANDS).limit() / 4 : 0;
+    }
+
+    private List<String> others() {
+        return peers.map(PeerNetwork::others).orElse(List.of());
     }
 
     private ReplicaLink link(int number) {

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Real nodes named 1, 2, 3 and so on in the process of a test, connected on loopback. */
@@ -74,6 +76,13 @@ public final class PlacedNodes implements AutoCloseable {
     /** Stops a node cleanly. */
     public void stop(int number) {
         running.remove(number).node().stop().await();
+    }
+
+    /** The setting {@code peers.nodes} with only these nodes. */
+    public String listing(int... numbers) {
+        return IntStream.of(numbers)
+                .mapToObj(number -> places.get(number - 1))
+                .collect(Collectors.joining(",", "peers.nodes=", ""));
     }
 
     /** Speaks HTTP to a node, once it is ready. */

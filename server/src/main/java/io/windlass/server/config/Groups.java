@@ -65,6 +65,14 @@ public record Groups(List<PartitionGroup> all, LogRetention retention, Systems s
                 .toList();
     }
 
+    /** The partitions of the groups that are neither created nor opened. */
+    List<Integer> switchedOff() {
+        return all.stream()
+                .filter(group -> !isOn(group))
+                .flatMap(group -> group.numbers().stream())
+                .toList();
+    }
+
     private boolean isOn(PartitionGroup group) {
         return group.kind() == GroupKind.MONEY || systems.uses(group.kind());
     }

@@ -18,6 +18,7 @@ import io.windlass.server.settings.Settings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * The settings of one node.
@@ -88,7 +89,7 @@ public record NodeConfig(
                         usual.waitNanos(),
                         state(settings, memory.pool(MemoryPart.MONEY).limit() / partitions));
         return new NodeConfig(
-                PeerConfig.of(settings),
+                PeerConfig.of(settings, groups.switchedOff()),
                 http,
                 BinaryConfig.of(settings, http.settings()),
                 resp(settings, http.settings())
@@ -180,13 +181,12 @@ public record NodeConfig(
 
     /** A replica of {@code partition}, one of {@code share} of its group that this node has. */
     public PartitionSettings replica(
-            PartitionSettings partition, ReplicaPlacement placement, int share) {
-        Limits usual = partition.limits();
+            PartitionSettings partition, ReplicaPlacement placement, IntSupplier share) {
         return new PartitionSettings(
                 partition.group(),
                 partition.features(),
                 partition.raft().placed(placement),
-                usual.withTables(usual.budget().tables().limit() / share));
+                partition.limits().sharing(share));
     }
 
     /** An empty Redis is filled from the log, so it needs all scores. */

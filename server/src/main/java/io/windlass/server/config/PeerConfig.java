@@ -6,9 +6,8 @@ import io.windlass.edge.cluster.PeerTls;
 import io.windlass.edge.external.hazelcast.DirectorySettings;
 import io.windlass.edge.listener.Address;
 import io.windlass.edge.listener.TlsFiles;
+import io.windlass.kernel.placement.Placement;
 import io.windlass.kernel.placement.PlacementSettings;
-import io.windlass.kernel.ports.ReplicaLink;
-import io.windlass.metrics.remote.ClusterPeers;
 import io.windlass.server.process.BuildInfo;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
@@ -17,12 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a cluster's nodes.
@@ -46,18 +42,21 @@ public record PeerConfig(
     /** With more replicas every write waits for more disks, and a majority is not safer. */
     private static final int REPLICAS_MAX = 7;
 
-    /** Every node is connected to every other one. */
-    private static final int NODES_MAX = 64;
+    private static final int NODES_MAX = PeerSettings.NODES_MAX;
 
     private static final int RATE_MIN = 1 << 16;
 
     private static final int PORT_MAX = 65_535;
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+    private static final Pattern NAME = Pattern.compile(PeerSettings.NAME);
     private static final Pattern HOST = Pattern.compile("\\[[0-9a-fA-F:.]+]|[^:\\[\\]]+");
     private static final Pattern NODE =
             Pattern.compile("(" + NAME + ")=(" + HOST + "):([0-9]{1,5})");
 
     static PeerConfig of(Settings settings) {
+        return of(settings, List.of());
+    }
+
+    static PeerConfig of(Settings settings, List<Integer> switchedOff) {
         String node = settings.text(Setting.NODE_ID);
         if (!NAME.matcher(node).matches()) {
             throw new SettingsException(
@@ -81,22 +80,17 @@ public record PeerConfig(
                 listen(settings, nodes.get(node)),
                 tls(settings),
                 settings.number(Setting.DIRECTORY_PORT, 0, PORT_MAX),
-                placement(settings, node, List.copyOf(nodes.keySet())));
+                placement(settings, node, nodes, switchedOff));
     }
 
-    private static PlacementSettings placement(Settings settings, String node, List<String> nodes) {
+    private static PlacementSettings placement(
+            Settings settings, String node, Map<String, Address> nodes, List<Integer> switchedOff) {
         int replicas = settings.number(Setting.PEERS_REPLICAS, 0, REPLICAS_MAX);
         if (replicas == 0 && nodes.size() > REPLICAS_MAX) {
             throw new SettingsException(
                     "peers.nodes has more than "
                             + REPLICAS_MAX
                             + " nodes: set peers.replicas, for example to 3");
-        }
-        if (replicas > 0 && replicas < nodes.size()) {
-            LoggerFactory.getLogger(PeerConfig.class)
-                    .warn(
-                            "peers.replicas is below the number of nodes, which is not for"
-                                    + " production: a node cannot read partitions that it lacks");
         }
         String zone = settings.text(Setting.NODE_ZONE);
         if (!zone.isEmpty() && !NAME.matcher(zone).matches()) {
@@ -106,10 +100,12 @@ public record PeerConfig(
         return new PlacementSettings(
                 node,
                 zone,
+                nodes.isEmpty() ? "" : nodes.get(node).host() + ":" + nodes.get(node).port(),
                 BuildInfo.OWN.version(),
-                nodes.isEmpty() ? List.of(node) : nodes,
+                nodes.isEmpty() ? List.of(node) : List.copyOf(nodes.keySet()),
                 nodes.isEmpty() ? 0 : replicas,
-                settings.number(Setting.PEERS_REBALANCE_BYTES, RATE_MIN, Integer.MAX_VALUE));
+                settings.number(Setting.PEERS_REBALANCE_BYTES, RATE_MIN, Integer.MAX_VALUE),
+                switchedOff);
     }
 
     /** The names of all nodes, this one among them. */
@@ -117,15 +113,21 @@ public record PeerConfig(
         return nodes.isEmpty() ? List.of(node) : List.copyOf(nodes.keySet());
     }
 
-    /**
-     * The other nodes, as metrics see them.
-     *
-     * @param leader the node that leads the metrics, as far as is known
-     */
-    public ClusterPeers neighbours(
-            IntFunction<ReplicaLink> links, Supplier<Optional<String>> leader) {
-        List<String> others = names().stream().filter(name -> !name.equals(node)).toList();
-        return new ClusterPeers(node, others, links, leader);
+    /** The peer addresses of the nodes in the settings and in a placement; the settings win. */
+    public Map<String, Address> nodes(Placement placed) {
+        Map<String, Address> all = new LinkedHashMap<>(nodes);
+        for (String name : placed.nodes().keySet()) {
+            String address = placed.nodes().get(name).address();
+            int colon = address.lastIndexOf(':');
+            if (placed.has(name)) {
+                all.putIfAbsent(
+                        name,
+                        new Address(
+                                address.substring(0, colon),
+                                Integer.parseInt(address.substring(colon + 1))));
+            }
+        }
+        return all;
     }
 
     /**
@@ -138,14 +140,18 @@ public record PeerConfig(
         String common = cluster + " (partitions: " + partitions + ")";
         Map<String, Address> bound = new LinkedHashMap<>(nodes);
         listen.ifPresent(own -> bound.put(node, own));
+        // A node that lists only itself starts no replication of samples or repair of segments.
+        Optional<Address> advertised =
+                Optional.ofNullable(nodes.get(node)).filter(own -> nodes.size() > 1);
         return nodes.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PeerSettings(common, node, bound, tls, PeerBounds.USUAL));
+                : Optional.of(
+                        new PeerSettings(common, node, bound, tls, PeerBounds.USUAL, advertised));
     }
 
     /** The members of the directory of leaders; empty if this node has none. */
     public Optional<DirectorySettings> directory() {
-        Map<String, Address> members = alike(directoryPort);
+        Map<String, Address> members = alike(directoryPort, Placement.NONE);
         return members.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new DirectorySettings(cluster, node, members));
@@ -156,17 +162,18 @@ public record PeerConfig(
      * the same offset from the peer port on every node. Empty on a standalone node, or if {@code
      * port} is 0.
      */
-    public Map<String, Address> alike(int port) {
+    public Map<String, Address> alike(int port, Placement placed) {
         Map<String, Address> places = new LinkedHashMap<>();
         if (!nodes.isEmpty() && port != 0) {
             int distance = port - nodes.get(node).port();
-            nodes.forEach(
-                    (name, at) -> {
-                        int there = at.port() + distance;
-                        if (there > 0 && there <= PORT_MAX) {
-                            places.put(name, new Address(at.host(), there));
-                        }
-                    });
+            nodes(placed)
+                    .forEach(
+                            (name, at) -> {
+                                int there = at.port() + distance;
+                                if (there > 0 && there <= PORT_MAX) {
+                                    places.put(name, new Address(at.host(), there));
+                                }
+                            });
         }
         return places;
     }

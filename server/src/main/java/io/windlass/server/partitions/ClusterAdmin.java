@@ -33,6 +33,11 @@ public record ClusterAdmin(
         NodeService service,
         Predicate<String> isReachable)
         implements ClusterRoutes {
+    private static final long LOOK_MILLIS = 100;
+
+    /** A rebalance waits so long for a node that has just started. */
+    private static final int LOOKS_MAX = 50;
+
     private static final Unavailable NO_LEADER =
             new Unavailable(
                     Reason.NO_LEADER,
@@ -46,29 +51,35 @@ public record ClusterAdmin(
 
     @Override
     public Future<Answer> rebalance(boolean isDryRun) {
+        return rebalance(isDryRun, LOOKS_MAX);
+    }
+
+    private Future<Answer> rebalance(boolean isDryRun, int looks) {
         ClusterView view = view();
         int replicas = config.peers().placement().replicas();
         if (!view.isPlaced() && replicas == 0) {
             return Future.succeededFuture(moves(isDryRun, List.of()));
         }
         var obstacle =
-                RebalanceObstacle.find(view, config.peers().placement(), service.format().inUse());
+                RebalanceObstacle.find(
+                        view, config.peers().placement(), service.format().inUse(), isReachable);
         if (obstacle.isPresent()) {
-            return Future.succeededFuture(obstacle.get());
+            return obstacle.get().isPassing() && looks > 0
+                    ? Vertx.currentContext()
+                            .owner()
+                            .timer(LOOK_MILLIS)
+                            .compose(due -> rebalance(isDryRun, looks - 1))
+                    : Future.succeededFuture(obstacle.get().answer());
         }
         return Vertx.currentContext()
                 .executeBlocking(
-                        () ->
-                                moves(
-                                        isDryRun,
-                                        view.moves(Planner.rebalance(view.placement(), replicas))),
-                        false)
+                        () -> moves(isDryRun, view.moves(Planner.rebalance(view, replicas))), false)
                 .compose(
                         answer ->
                                 isDryRun
                                         ? Future.succeededFuture(answer)
                                         : edit(
-                                                now -> Planner.rebalance(now.placement(), replicas),
+                                                now -> Planner.rebalance(now, replicas),
                                                 () -> answer));
     }
 

@@ -10,6 +10,7 @@ import io.windlass.kernel.placement.Placement;
 import io.windlass.kernel.placement.PlacementSettings;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -59,12 +60,17 @@ record ClusterState(
                                     out.text("partition", Integer.toString(move.partition()));
                                     text(out, "from", move.from());
                                     text(out, "to", move.to());
-                                    out.text(
-                                            "state",
-                                            move.percent().isPresent() ? "copying" : "waiting");
+                                    out.text("state", state(move));
                                     out.number("percent", move.percent().orElse(0));
                                 })
                 .toList();
+    }
+
+    private static String state(Move move) {
+        if (move.percent().isPresent()) {
+            return "copying";
+        }
+        return move.isSwitchedOff() ? "switched_off" : "waiting";
     }
 
     /** The partitions that exist. */
@@ -90,7 +96,14 @@ record ClusterState(
                         config.peers().names().stream(), view.placement().nodes().keySet().stream())
                 .filter(name -> !view.placement().is(name, PlacedNode.State.REMOVED))
                 .distinct()
+                .sorted(Comparator.comparingInt(this::rank))
                 .toList();
+    }
+
+    /** The order of joining, which is the same on all nodes. */
+    private int rank(String name) {
+        PlacedNode placed = view.placement().nodes().get(name);
+        return placed == null ? Integer.MAX_VALUE : placed.number();
     }
 
     private Document node(String name) {

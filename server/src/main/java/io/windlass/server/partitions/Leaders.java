@@ -6,6 +6,7 @@ import io.windlass.edge.listener.Address;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
+import io.windlass.server.config.PeerConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,19 +18,21 @@ import java.util.Optional;
  *
  * @param partitions this node's partitions
  * @param money the group that decides transfers
- * @param nodes each node's binary protocol address
+ * @param peers the nodes
+ * @param port this node's port of the binary protocol
  */
-public record Leaders(NodePartitions partitions, PartitionGroup money, Map<String, Address> nodes)
+public record Leaders(NodePartitions partitions, PartitionGroup money, PeerConfig peers, int port)
         implements LeaderMap {
     /** The leaders of a node with this config. */
     public static Leaders of(NodeConfig config, NodePartitions partitions) {
         int port = config.binary().settings().address().port();
-        return new Leaders(partitions, config.money(), config.peers().alike(port));
+        return new Leaders(partitions, config.money(), config.peers(), port);
     }
 
     /** The epoch is the sum of all terms; terms only rise, so it orders the maps. */
     @Override
     public Optional<Moved> now() {
+        Map<String, Address> nodes = peers.alike(port, partitions.cluster().placement());
         Map<Integer, Long> terms = new HashMap<>();
         partitions
                 .standings()

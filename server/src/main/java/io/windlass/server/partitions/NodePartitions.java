@@ -218,11 +218,7 @@ public final class NodePartitions {
         follow();
         NodePartition partition = all.get(number);
         PartitionGroup group = config.groups().having(number).orElseThrow();
-        HostedPartition replica =
-                maker.of(
-                        partition.verticle(),
-                        seat,
-                        cluster().placement().share(config.peers().node(), group.numbers()));
+        HostedPartition replica = maker.of(partition.verticle(), seat, placement.share(group));
         replica.watch().whenBack(() -> align(group));
         partition
                 .start(replica, () -> openings.forEach(OpenGroup::look))
@@ -328,13 +324,9 @@ public final class NodePartitions {
         return replicas().map(replica -> replica.watch().standing()).toList();
     }
 
-    /** The reason why a partition makes this node unready; failures come first. Any thread. */
+    /** The reason why the partitions make this node unready. Any thread. */
     public Optional<String> trouble() {
-        return Stream.concat(
-                        all.values().stream().filter(NodePartition::hasFailed),
-                        all.values().stream())
-                .flatMap(partition -> partition.trouble().stream())
-                .findFirst();
+        return NodePartition.trouble(List.copyOf(all.values()));
     }
 
     private Stream<HostedPartition> replicas() {

@@ -8,30 +8,29 @@ import io.windlass.edge.node.hosting.LoopVerticle;
 import io.windlass.edge.node.hosting.NodeResources;
 import io.windlass.edge.node.hosting.Pinning;
 import io.windlass.kernel.placement.ClusterView;
-import io.windlass.kernel.placement.Placement;
 import io.windlass.kernel.placement.PlacementAgent;
-import io.windlass.kernel.placement.ReplicaHost;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.ReplicaFiles;
 import io.windlass.kernel.raft.ReplicaPlacement;
 import io.windlass.server.config.PartitionFiles;
+import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.replica.PartitionFailure;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.IntPredicate;
 
 /** Runs the node's {@link PlacementAgent} on a thread of its own, which may wait for the disk. */
 public final class NodePlacement {
-    private static final Logger LOG = LoggerFactory.getLogger(NodePlacement.class);
 
     private static final long RETRY_MILLIS = 1_000;
 
     private final Replicas maker;
     private final Optional<PeerNetwork> peers;
     private final Promise<Void> removed = Promise.promise();
+
+    private volatile IntPredicate isWhole = partition -> true;
     private volatile Optional<PlacementAgent> agent = Optional.empty();
 
     /** The node's partitions. Called on the agent's thread. */
@@ -50,6 +49,16 @@ public final class NodePlacement {
     /** The cluster as this node sees it. Any thread. */
     public ClusterView view() {
         return agent.map(PlacementAgent::view).orElse(ClusterView.EMPTY);
+    }
+
+    /** The number of replicas among which this node divides a group's memory. */
+    MemoryShare share(PartitionGroup group) {
+        return new MemoryShare(maker.config().peers().node(), group.numbers(), this::view);
+    }
+
+    /** Lets moves here wait until {@code test} accepts their partition. Call before the start. */
+    public void awaitFiles(IntPredicate test) {
+        isWhole = test;
     }
 
     /** Completes when the node has been removed from its cluster. */
@@ -144,7 +153,8 @@ public final class NodePlacement {
                                 world,
                                 machine.links().apply(PeerLink.PLACEMENT.number()),
                                 PartitionFiles.placement(),
-                                new Host(partitions)));
+                                new PlacementHost(
+                                        maker, peers, partitions, isWhole, removed::tryComplete)));
         try {
             agent().start(
                             maker.config().groups().all().stream()
@@ -154,65 +164,6 @@ public final class NodePlacement {
             started.complete();
         } catch (IOException | RuntimeException e) {
             started.fail(e);
-        }
-    }
-
-    private final class Host implements ReplicaHost {
-        private final Partitions partitions;
-        private String lastFailure = "";
-
-        Host(Partitions partitions) {
-            this.partitions = partitions;
-        }
-
-        @Override
-        public void start(int partition, ReplicaPlacement placement) {
-            partitions.start(partition, placement);
-        }
-
-        @Override
-        public void changed(ClusterView view) {
-            if (view.isPlaced()) {
-                // A node without replicas has no other source.
-                view.reports()
-                        .values()
-                        .forEach(report -> maker.service().format().reached(report.format()));
-                peers.ifPresent(network -> network.hasData(view.placement().cluster()));
-            }
-            partitions.changed(view);
-        }
-
-        @Override
-        public void removed() {
-            removed.tryComplete();
-        }
-
-        @Override
-        public void failed(Throwable cause) {
-            PartitionFailure failure = PartitionFailure.of(cause);
-            if (failure.isOfDisk()) {
-                maker.onDiskFailure().accept("the placement stopped: " + failure.words());
-            } else if (!failure.words().equals(lastFailure)) {
-                lastFailure = failure.words();
-                LOG.error("the placement could not be written, retrying: {}", lastFailure);
-            }
-        }
-
-        @Override
-        public int format() {
-            return maker.service().format().inUse();
-        }
-
-        @Override
-        public String cluster() {
-            return peers.map(PeerNetwork::ownData).orElse("");
-        }
-
-        @Override
-        public boolean hasOlderPeer() {
-            return peers.stream()
-                    .flatMap(network -> network.formats().values().stream())
-                    .anyMatch(format -> format > 0 && format < Placement.FORMAT);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.edge.kafkawire.WireNodes;
 import io.windlass.edge.listener.Address;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.placement.Placement;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
@@ -11,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -20,14 +23,14 @@ import java.util.function.Predicate;
  * @param partitions this node's partitions
  * @param group the queue's group
  * @param self the name of this node
- * @param addresses each node's Kafka protocol address, by name; empty on a standalone node
+ * @param addresses finds each node's Kafka protocol address, by name; none on a standalone node
  * @param isReachable whether another node is connected
  */
 public record QueueNodes(
         NodePartitions partitions,
         PartitionGroup group,
         String self,
-        Map<String, Address> addresses,
+        Function<Placement, Map<String, Address>> addresses,
         Predicate<String> isReachable)
         implements WireNodes {
     public static QueueNodes of(
@@ -36,20 +39,21 @@ public record QueueNodes(
                 partitions,
                 config.groups().of(GroupKind.QUEUE),
                 config.peers().node(),
-                addresses(config),
+                placement -> addresses(config, placement),
                 name -> peers.map(others -> others.isReachable(name)).orElse(false));
     }
 
-    /** Broker ids follow the order of node names, so they are the same on every node. */
     @Override
     public Optional<Reachable> now() {
         List<Node> all = new ArrayList<>();
         Map<String, Node> byName = new TreeMap<>();
-        int number = 0;
-        for (Map.Entry<String, Address> one : new TreeMap<>(addresses).entrySet()) {
-            number++;
-            if (one.getKey().equals(self) || isReachable.test(one.getKey())) {
-                Node node = new Node(number, one.getValue());
+        Placement placement = partitions.cluster().placement();
+        Map<String, Address> places = new TreeMap<>(addresses.apply(placement));
+        Map<String, Integer> ids = brokerIds(places.keySet(), placement);
+        for (Map.Entry<String, Address> one : places.entrySet()) {
+            if (ids.containsKey(one.getKey())
+                    && (one.getKey().equals(self) || isReachable.test(one.getKey()))) {
+                Node node = new Node(ids.get(one.getKey()), one.getValue());
                 all.add(node);
                 byName.put(one.getKey(), node);
             }
@@ -67,22 +71,36 @@ public record QueueNodes(
                             log.flatMap(one -> one.leadership().leader().node())
                                     .map(byName::get)
                                     .orElse(here),
-                            numbers(replicas),
-                            numbers(replicas.stream().filter(byName::containsKey).toList())));
+                            numbers(replicas, ids),
+                            numbers(replicas.stream().filter(byName::containsKey).toList(), ids)));
         }
         return Optional.of(new Reachable(all, logs));
     }
 
-    private List<Integer> numbers(List<String> nodes) {
-        List<String> names = addresses.keySet().stream().sorted().toList();
-        return nodes.stream().filter(names::contains).map(name -> names.indexOf(name) + 1).toList();
+    /**
+     * The ids are the same on every node: those of the placement, or else the order of the names.
+     */
+    private static Map<String, Integer> brokerIds(Set<String> sorted, Placement placement) {
+        Map<String, Integer> ids = new TreeMap<>();
+        for (String name : sorted) {
+            if (placement.version() == 0) {
+                ids.put(name, ids.size() + 1);
+            } else if (placement.has(name)) {
+                ids.put(name, placement.nodes().get(name).number());
+            }
+        }
+        return ids;
     }
 
-    private static Map<String, Address> addresses(NodeConfig config) {
+    private static List<Integer> numbers(List<String> nodes, Map<String, Integer> ids) {
+        return nodes.stream().filter(ids::containsKey).map(ids::get).toList();
+    }
+
+    private static Map<String, Address> addresses(NodeConfig config, Placement placement) {
         int port = config.queue().wire().map(wire -> wire.address().port()).orElse(0);
         return config.queue()
                 .advertised()
                 .map(address -> Map.of(config.peers().node(), address))
-                .orElseGet(() -> config.peers().alike(port));
+                .orElseGet(() -> config.peers().alike(port, placement));
     }
 }

@@ -21,6 +21,7 @@ import io.windlass.server.replica.PreferredLeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -64,13 +65,13 @@ public record Replicas(
     }
 
     /** A replica that has not been deployed, one of {@code share} of its group on this node. */
-    HostedPartition of(PartitionVerticle partition, ReplicaPlacement placement, int share) {
+    HostedPartition of(PartitionVerticle partition, ReplicaPlacement placement, IntSupplier share) {
         int number = partition.settings().number();
         PeerConfig peers = config.peers();
         PartitionMeters meters =
                 new PartitionMeters(registry, number, partition.settings().features());
         PartitionSettings settings = config.replica(partition.settings(), placement, share);
-        meters.watchSpace(settings.limits().state().tableBytes());
+        meters.watchSpace(() -> settings.limits().stateNow().tableBytes());
         return new HostedPartition(
                 vertx,
                 machine,

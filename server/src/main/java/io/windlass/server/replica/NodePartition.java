@@ -5,10 +5,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.windlass.edge.node.hosting.Directory;
 import io.windlass.edge.node.hosting.PartitionVerticle;
-import io.windlass.kernel.placement.Assignment;
 import io.windlass.kernel.placement.ClusterView;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,25 +129,47 @@ public final class NodePartition {
         return view.placement().of(number).isPresent() && view.leader(number).isEmpty();
     }
 
-    /** The reason why the partition makes this node unready. A replica that moves in does not. */
-    public Optional<String> trouble() {
-        Optional<ReplicaStatus> standing = replica.map(own -> own.watch().standing());
-        Optional<Assignment> place = view.placement().of(number);
-        if (place.isEmpty()) {
-            return standing.filter(ReplicaStatus::isInTrouble).map(ReplicaStatus::trouble);
-        }
-        boolean isLed =
-                verticle.leadership().isHere()
-                        || view.leader(number).isPresent()
-                        || standing.flatMap(ReplicaStatus::leader).isPresent()
-                        || place.get().isFounding();
-        return standing.filter(own -> !own.isRunning() && (verticle.isLocal() || isNeeded()))
-                .map(ReplicaStatus::trouble)
+    /**
+     * The reason why partitions make their node unready; failures come first. All nodes miss the
+     * leader of a placed partition alike, so that counts only when most have none: then the node is
+     * cut off, or the cluster is down.
+     */
+    public static Optional<String> trouble(List<NodePartition> all) {
+        List<NodePartition> unled = all.stream().filter(NodePartition::isUnled).toList();
+        return Stream.concat(all.stream().filter(NodePartition::hasFailed), all.stream())
+                .flatMap(partition -> partition.trouble().stream())
+                .findFirst()
                 .or(
                         () ->
-                                isLed
-                                        ? Optional.empty()
-                                        : Optional.of(ReplicaStatus.atStart(number).trouble()));
+                                unled.size() > all.size() / 2
+                                        ? Optional.of(
+                                                ReplicaStatus.atStart(unled.get(0).number)
+                                                        .trouble())
+                                        : Optional.empty());
+    }
+
+    /** A replica that moves in is no trouble. */
+    private Optional<String> trouble() {
+        boolean isPlaced = view.placement().of(number).isPresent();
+        return standing()
+                .filter(
+                        own ->
+                                isPlaced
+                                        ? !own.isRunning() && (verticle.isLocal() || isNeeded())
+                                        : own.isInTrouble())
+                .map(ReplicaStatus::trouble);
+    }
+
+    /** Whether the partition is placed and founded, and this node knows no leader in any way. */
+    private boolean isUnled() {
+        return view.placement().of(number).filter(place -> !place.isFounding()).isPresent()
+                && !verticle.leadership().isHere()
+                && view.leader(number).isEmpty()
+                && standing().flatMap(ReplicaStatus::leader).isEmpty();
+    }
+
+    private Optional<ReplicaStatus> standing() {
+        return replica.map(own -> own.watch().standing());
     }
 
     /** Call once a second. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
@@ -110,7 +111,7 @@ public final class PartitionMeters {
     }
 
     /** Registers gauges for table memory and its limit, writability, and the start of the log. */
-    public void watchSpace(long tableLimitBytes) {
+    public void watchSpace(LongSupplier tableLimitBytes) {
         gauge("windlass_log_first_position", () -> firstSequence)
                 .description("Sequence of the oldest event that retention has kept in the log")
                 .register(registry);
@@ -120,7 +121,7 @@ public final class PartitionMeters {
         gauge("windlass_table_bytes", () -> tableBytes)
                 .description("Memory used by the tables")
                 .register(registry);
-        gauge("windlass_table_limit_bytes", () -> tableLimitBytes)
+        gauge("windlass_table_limit_bytes", tableLimitBytes::getAsLong)
                 .description(
                         "Memory limit of the tables; at three quarters nothing new can be created")
                 .register(registry);

@@ -22,10 +22,15 @@ final class Histories {
     private final NodeConfig config;
     private final Vertx vertx;
     private final IntFunction<ReplicaLink> links;
+
+    /** A live view. */
+    private final List<String> others;
+
     private final TrailMeters meters = new TrailMeters();
     private volatile Optional<NodePartitions> partitions = Optional.empty();
 
-    Histories(NodeConfig config, Vertx vertx, IntFunction<ReplicaLink> links) {
+    Histories(NodeConfig config, Vertx vertx, IntFunction<ReplicaLink> links, List<String> others) {
+        this.others = others;
         this.config = config;
         this.vertx = vertx;
         this.links = links;
@@ -45,8 +50,7 @@ final class Histories {
 
     PlacedTrails open(Path directory, int days, TrailStore.Room room) {
         String node = config.peers().node();
-        List<String> others =
-                config.peers().names().stream().filter(name -> !name.equals(node)).toList();
+
         List<Integer> numbers = List.copyOf(config.groups().of(GroupKind.LIVE).numbers());
         TrailStore common =
                 new TrailStore(

@@ -47,13 +47,14 @@ public final class LiveLocations {
             Vertx vertx,
             Engines engines,
             IntFunction<ReplicaLink> links,
+            List<String> others,
             Path root,
             TrailStore.Room room) {
         this.config = config;
         this.vertx = vertx;
         this.engines = engines;
         this.links = links;
-        this.histories = new Histories(config, vertx, links);
+        this.histories = new Histories(config, vertx, links, others);
         boolean isOn = config.systems().has(Systems.Name.FRIENDS);
         int days = isOn ? config.friends().historyDays() : 0;
         this.trails =
@@ -70,6 +71,11 @@ public final class LiveLocations {
 
     private Trails files() {
         return trails.<Trails>map(store -> store).orElse(Trails.NONE);
+    }
+
+    /** Whether this node has the location histories of a partition, if there are any. */
+    public boolean isWhole(int partition) {
+        return trails.map(store -> store.isWhole(partition)).orElse(true);
     }
 
     /** Registers the meters in {@code registry}. */

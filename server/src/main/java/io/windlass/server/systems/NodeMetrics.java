@@ -43,6 +43,7 @@ public final class NodeMetrics {
      * @param out connects the alerts with the log and with external services
      * @param root the data directory
      * @param links the links to the other nodes, by link number
+     * @param others a live view of their names
      * @param partitions provides the current leader
      * @param hasDiskRoom whether the disk budget admits samples; cheap, and called by any thread
      */
@@ -53,6 +54,7 @@ public final class NodeMetrics {
             OutboundWiring out,
             Path root,
             IntFunction<ReplicaLink> links,
+            List<String> others,
             NodePartitions partitions,
             BooleanSupplier hasDiskRoom) {
         this.config = config;
@@ -63,8 +65,11 @@ public final class NodeMetrics {
             return;
         }
         ClusterPeers nodes =
-                config.peers()
-                        .neighbours(links, () -> partitions.leader(GroupKind.METRICS))
+                new ClusterPeers(
+                                config.peers().node(),
+                                others,
+                                links,
+                                () -> partitions.leader(GroupKind.METRICS))
                         .placedOn(
                                 () ->
                                         FileHolders.of(
@@ -110,6 +115,12 @@ public final class NodeMetrics {
     /** The dispatcher for the outbound calls of partitions, including calls to alerting. */
     public Outside outside() {
         return outside;
+    }
+
+    /** Whether this node has the samples that follow a partition, if there are any. */
+    public boolean isWhole(int partition) {
+        return partition != config.groups().of(GroupKind.METRICS).first()
+                || parts.map(on -> on.metrics().hasAllSamples()).orElse(true);
     }
 
     /** See {@link Metrics#shortage}. */

@@ -32,30 +32,21 @@ class PlacementIT {
             assertEquals(List.of(2, 3, 3), shares(nodes, 1, 2, 3));
             pay(nodes, 1, 2, 3);
 
+            assertEquals(3, ways(nodes.client(1)));
             nodes.list(4);
-            nodes.stop(1);
-            nodes.start(1);
             nodes.start(4);
-            Await.until(
-                    () ->
-                            nodes.client(1)
-                                    .post("/v1/cluster/rebalance", "")
-                                    .body()
-                                    .contains("node 4 is missing in peers.nodes of 2, 3"));
-            for (int node : List.of(2, 3)) {
-                nodes.stop(node);
-                nodes.start(node);
-                nodes.client(node);
-            }
-            Got plan =
-                    Await.until(
-                            () -> nodes.client(4).post("/v1/cluster/rebalance?dry_run=true", ""),
-                            got -> got.status() == 200);
+            nodes.client(4);
+            Got plan = nodes.client(1).post("/v1/cluster/rebalance?dry_run=true", "").expect(200);
             assertEquals(List.of("4", "4"), plan.json().findValuesAsText("to"));
             assertEquals(List.of(0, 2, 3, 3), shares(nodes, 1, 2, 3, 4));
             nodes.client(4).post("/v1/cluster/rebalance", "").expect(202);
             pay(nodes, 1, 2, 3);
             Await.until(() -> shares(nodes, 1, 2, 3, 4).equals(List.of(2, 2, 2, 2)));
+
+            Await.until(() -> ways(nodes.client(1)) == 2);
+            nodes.stop(2);
+            nodes.start(2, nodes.listing(1, 2, 3));
+            pay(nodes, 2, 4);
 
             nodes.client(2).post("/v1/cluster/remove?node=9", "").expect(400);
             nodes.client(2).post("/v1/cluster/remove?node=1", "").expect(200);
@@ -100,6 +91,110 @@ class PlacementIT {
             nodes.client(3).get("/v1/info").has("/cluster_id", id);
             assertTrue(nodes.client(3).get("/metrics").body().contains("windlass_replica_moves 0"));
         }
+    }
+
+    @Test
+    @Tag("long")
+    void newNodesFindEachOtherAndOneThatWasRemovedWhileDownStops() throws IOException {
+        try (PlacedNodes nodes = new PlacedNodes(directory, 3, PARTITIONS, "peers.replicas=3")) {
+            open(nodes.client(1));
+            nodes.list(5);
+            nodes.start(4, nodes.listing(1, 4));
+            nodes.start(5, nodes.listing(2, 5));
+            nodes.client(4);
+            nodes.client(5).post("/v1/cluster/rebalance", "").expect(202);
+            Await.until(() -> shares(nodes, 1, 2, 3, 4, 5).equals(List.of(2, 2, 2, 3, 3)));
+            pay(nodes, 4, 5);
+
+            nodes.stop(1);
+            Files.move(nodes.data(1), directory.resolve("lost"));
+            nodes.start(1, nodes.listing(1, 2, 3));
+            pay(nodes, 1);
+            Await.until(
+                    () ->
+                            nodes.client(1)
+                                    .get("/metrics")
+                                    .body()
+                                    .contains("windlass_partitions_under_replicated 0"));
+
+            nodes.stop(5);
+            Await.until(
+                    () -> nodes.client(4).post("/v1/cluster/remove?node=5", "").status() == 200);
+            for (int node = 1; node <= 4; node++) {
+                Client http = nodes.client(node);
+                Await.until(() -> !http.get("/metrics").body().contains("node=\"5\""));
+            }
+            nodes.start(5, nodes.listing(2, 5));
+            Await.until(() -> nodes.isRemoved(5));
+            assertEquals(
+                    List.of("1", "2", "3", "4"),
+                    nodes.cluster(4).path("nodes").findValuesAsText("name"));
+            pay(nodes, 4);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aNodeIsReadyWhileMostPartitionsHaveALeader() throws IOException {
+        try (PlacedNodes nodes =
+                new PlacedNodes(
+                        directory,
+                        3,
+                        "groups.money.partitions=6",
+                        "peers.replicas=1",
+                        "systems=wallet")) {
+            Client stays = nodes.client(1);
+            nodes.client(2);
+            nodes.client(3);
+            nodes.stop(3);
+            Await.until(() -> stays.get("/v1/cluster").body().contains("\"leader\":null"));
+            stays.get("/health/ready").expect(200);
+            nodes.stop(2);
+            Await.until(() -> stays.get("/health/ready").body().contains("no leader is elected"));
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aRemovalNamesTheGroupsThatAreSwitchedOffAndEndsWhenTheyAreOn() throws IOException {
+        try (PlacedNodes nodes =
+                new PlacedNodes(directory, 3, "peers.replicas=3", "systems=wallet,queue")) {
+            nodes.client(1).put("/v1/topics/kept", "{}").expect(201);
+            restart(nodes, "systems=wallet");
+            Await.until(
+                    () -> nodes.client(1).post("/v1/cluster/remove?node=3", "").status() == 200);
+            Await.until(
+                    () ->
+                            nodes.cluster(1)
+                                    .path("moves")
+                                    .findValuesAsText("state")
+                                    .equals(List.of("switched_off")));
+            restart(nodes, "systems=wallet,queue");
+            Await.until(() -> nodes.isRemoved(3));
+            nodes.client(1).get("/v1/topics/kept").expect(200);
+        }
+    }
+
+    private static void restart(PlacedNodes nodes, String setting) throws IOException {
+        for (int node : List.of(3, 2, 1)) {
+            nodes.stop(node);
+            nodes.start(node, setting);
+        }
+    }
+
+    /** The number of shares into which a node divides the memory of money. */
+    private static long ways(Client client) {
+        double share =
+                client.get("/metrics")
+                        .body()
+                        .lines()
+                        .filter(line -> line.startsWith("windlass_table_limit_bytes{"))
+                        .filter(line -> line.matches(".*partition=\"[1-4]\".*"))
+                        .mapToDouble(
+                                line -> Double.parseDouble(line.substring(line.indexOf("} ") + 2)))
+                        .max()
+                        .orElseThrow();
+        return Math.round(Long.parseLong(client.get("/v1/info").at("/limits/table_bytes")) / share);
     }
 
     private static void open(Client client) {

@@ -167,7 +167,8 @@ final class Operator {
         List<String> names = cluster.nodes().stream().map(NodeUnderTest::name).toList();
         String zone = names.size() > 4 ? "z" + names.indexOf(name) % 3 : "";
         return new Neighbours.Placing(
-                new PlacementSettings(name, zone, "", names, settings.get(name), bytesPerSecond),
+                new PlacementSettings(
+                        name, zone, "", "", names, settings.get(name), bytesPerSecond, List.of()),
                 cluster::holder,
                 this::check,
                 () -> accidents.mayInterrupt(node),
@@ -204,7 +205,7 @@ final class Operator {
             int count = chance.pick(counts);
             votersMin = Math.min(votersMin, count);
             accidents.note("a rebalance to " + count + " at " + asked.name());
-            agent.edit(view -> Planner.rebalance(view.placement(), count), isDone -> {});
+            agent.edit(view -> Planner.rebalance(view, count), isDone -> {});
         } else {
             String leaving = chance.pick(cluster.nodes()).name();
             accidents.note("the removal of " + leaving + " at " + asked.name());

@@ -39,6 +39,7 @@ public final class Holdings extends AbstractList<Life> implements ReplicaHost {
     private final Map<Integer, Life> own = new TreeMap<>();
     private final Map<Integer, Set<Life>> used = new TreeMap<>();
     private final Map<Integer, Life> last = new TreeMap<>();
+    private final Map<Integer, Long> wholeNanos = new TreeMap<>();
     private PlacementAgent agent;
     private PartitionPorts world;
 
@@ -139,6 +140,8 @@ public final class Holdings extends AbstractList<Life> implements ReplicaHost {
         Violation.unless(!own.containsKey(partition - 1), "placement: two replicas on one node");
         witness.trace().add(partition + ": a replica starts");
         witness.shelf().begin();
+        wholeNanos.put(
+                partition, world.clock().monotonicNanos() + (partition + 1) % 2 * Scheduler.SECOND);
         AtomicBoolean isAlive = new AtomicBoolean(true);
         PartitionPorts ports = machine.ports(partition, isAlive::get);
         Life life =
@@ -179,6 +182,19 @@ public final class Holdings extends AbstractList<Life> implements ReplicaHost {
     @Override
     public void failed(Throwable cause) {
         machine.failed(cause);
+    }
+
+    @Override
+    public List<String> nodes() {
+        return placing.settings().nodes();
+    }
+
+    /** Every second partition has files outside its log, which take a second to arrive. */
+    @Override
+    public boolean isWhole(int partition) {
+        return world.clock().monotonicNanos()
+                        - wholeNanos.getOrDefault(partition, world.clock().monotonicNanos())
+                >= 0;
     }
 
     @Override

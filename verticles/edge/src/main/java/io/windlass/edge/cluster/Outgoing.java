@@ -6,7 +6,6 @@ import io.windlass.base.wire.Source;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -28,7 +27,7 @@ final class Outgoing implements PeerSocket.End {
     private final PeerMeters meters;
     private final PeerSocket line;
     private final PendingCalls calls;
-    private final AtomicReference<String> data;
+    private final OwnData data;
     private boolean isGreeted;
 
     /** Receives the connection's lifecycle events. */
@@ -44,13 +43,13 @@ final class Outgoing implements PeerSocket.End {
     }
 
     /**
-     * @param data the cluster id of this node's data, sent in hellos and pings
+     * @param data the state of this node's data, sent in hellos and pings
      */
     Outgoing(
             NetSocketInternal socket,
             PeerSettings settings,
             PeerMeters meters,
-            AtomicReference<String> data,
+            OwnData data,
             Owner owner) {
         this.owner = owner;
         this.data = data;
@@ -62,8 +61,7 @@ final class Outgoing implements PeerSocket.End {
 
     void open(String to) {
         line.open();
-        line.sendFirst(
-                Frame.of(FrameKind.HELLO, 0, PeerHello.of(settings, to, data.get()).write()));
+        line.sendFirst(Frame.of(FrameKind.HELLO, 0, PeerHello.of(settings, to, data).write()));
     }
 
     /** Sends a frame, or drops it if the queue is full. Any thread. */
@@ -100,7 +98,7 @@ final class Outgoing implements PeerSocket.End {
         if (line.turn() > PeerVerticle.SILENT_TURNS_MAX) {
             line.close(Reasons.SILENT);
         } else if (isGreeted) {
-            byte[] own = data.get().getBytes(StandardCharsets.UTF_8);
+            byte[] own = data.cluster().getBytes(StandardCharsets.UTF_8);
             line.sendFirst(Frame.of(FrameKind.PING, nowNanos, own));
             calls.expire(nowNanos);
         }

@@ -8,7 +8,6 @@ import io.windlass.base.retry.Backoff;
 import io.windlass.edge.listener.Address;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +27,8 @@ final class Peer implements Outgoing.Owner {
     private Optional<NetClient> client = Optional.empty();
     private Optional<Outgoing> opened = Optional.empty();
     private volatile Optional<Outgoing> greeted = Optional.empty();
-    private final AtomicReference<String> ownData;
+    private final OwnData ownData;
+    private volatile Address address;
     private volatile int format;
     private volatile String data = "";
     private volatile Optional<Long> aheadNanos = Optional.empty();
@@ -37,15 +37,14 @@ final class Peer implements Outgoing.Owner {
     private long timer = -1;
     private boolean isAway;
 
-    /**
-     * @param ownData the id of the cluster whose data this node has, empty if it has none
-     */
     Peer(
             String name,
+            Address address,
             PeerSettings settings,
             PeerMeters meters,
             Vertx vertx,
-            AtomicReference<String> ownData) {
+            OwnData ownData) {
+        this.address = address;
         this.ownData = ownData;
         this.name = name;
         this.settings = settings;
@@ -55,6 +54,15 @@ final class Peer implements Outgoing.Owner {
 
     String name() {
         return name;
+    }
+
+    Address address() {
+        return address;
+    }
+
+    /** Sets the address of the next connection. */
+    void address(Address other) {
+        address = other;
     }
 
     PeerMeters meters() {
@@ -93,8 +101,7 @@ final class Peer implements Outgoing.Owner {
      */
     boolean hasData(String id) {
         data = id;
-        String own = ownData.get();
-        return id.isEmpty() || own.isEmpty() || id.equals(own);
+        return ownData.fits(id);
     }
 
     /** By how much its clock is ahead of this node's; empty while there is no connection. */
@@ -153,13 +160,13 @@ final class Peer implements Outgoing.Owner {
         }
         isAway = true;
         lastError = isAbsence ? lastError : why;
-        Address at = settings.nodes().get(name);
+        Address at = address;
         LOG.warn("no connection to node {} at {}: {}", name, at.withPort(at.port()), why);
     }
 
     private void dial() {
         timer = -1;
-        Address address = settings.nodes().get(name);
+
         client.ifPresent(
                 netClient ->
                         netClient

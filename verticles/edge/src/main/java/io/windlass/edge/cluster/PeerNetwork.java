@@ -1,18 +1,16 @@
 package io.windlass.edge.cluster;
 
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.windlass.edge.listener.Address;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.raft.ClockOffsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -31,13 +29,13 @@ import java.util.function.IntConsumer;
  * called on any thread.
  */
 public final class PeerNetwork implements PeerCalls {
-    private static final double NANOS_PER_SECOND = 1e9;
 
     private final Vertx vertx;
     private final String node;
     private final MessageDispatcher arrivals = new MessageDispatcher();
-    private final Map<String, Peer> peers = new HashMap<>();
-    private final AtomicReference<String> data = new AtomicReference<>("");
+    private final Map<String, Peer> peers;
+    private final PeerRoster roster;
+    private final OwnData data = new OwnData();
     private final PeerVerticle verticle;
     private volatile Optional<String> deployed = Optional.empty();
 
@@ -45,26 +43,22 @@ public final class PeerNetwork implements PeerCalls {
     public PeerNetwork(Vertx vertx, PeerSettings settings, MeterRegistry registry) {
         this.vertx = vertx;
         this.node = settings.node();
-        for (String name : settings.nodes().keySet()) {
-            if (!name.equals(settings.node())) {
-                PeerMeters meters = new PeerMeters(registry, name);
-                Peer peer = new Peer(name, settings, meters, vertx, data);
-                peers.put(name, peer);
-                Gauge.builder("windlass.clock.offset.seconds", () -> secondsAhead(peer))
-                        .description("How far the clock of another node is ahead of this one's")
-                        .tag("node", name)
-                        .register(registry);
-                Gauge.builder("windlass.peer.connected", () -> isReachable(name) ? 1 : 0)
-                        .description("Whether this node has a connection to another one")
-                        .tag("node", name)
-                        .register(registry);
-            }
-        }
-        this.verticle = new PeerVerticle(settings, peers, arrivals);
+        this.roster = new PeerRoster(vertx, settings, data, registry);
+        this.peers = roster.peers();
+        this.verticle = new PeerVerticle(settings, roster, arrivals);
     }
 
-    private static double secondsAhead(Peer peer) {
-        return peer.aheadNanos().map(nanos -> nanos / NANOS_PER_SECOND).orElse(Double.NaN);
+    /** The names of the other nodes: a live view, since a placed cluster gains and loses nodes. */
+    public List<String> others() {
+        return roster.names();
+    }
+
+    /**
+     * Connects to the nodes of a placement too, and admits further ones from now on. The address in
+     * the settings wins.
+     */
+    public void place(Map<String, Address> nodes) {
+        roster.place(nodes);
     }
 
     /** Starts listening and connecting; completes with the bound port. Call only once. */
@@ -138,12 +132,12 @@ public final class PeerNetwork implements PeerCalls {
      * @param id the id of the cluster, empty for no data
      */
     public void hasData(String id) {
-        data.set(id);
+        data.cluster(id);
     }
 
     /** The cluster id of this node's data; empty for no data. */
     public String ownData() {
-        return data.get();
+        return data.cluster();
     }
 
     /** The cluster id of each peer's data, as last reported; empty for a peer without data. */

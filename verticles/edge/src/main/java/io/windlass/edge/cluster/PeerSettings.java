@@ -17,13 +17,22 @@ import java.util.stream.Stream;
  * @param nodes the addresses of all nodes by name, including the one on which this node listens
  * @param tls the mutual TLS settings; if empty, every client of the port is trusted
  * @param bounds the message and queue limits
+ * @param advertised the address at which nodes find this one that lack it in their settings; if
+ *     empty, it works only with the nodes of its own settings
  */
 public record PeerSettings(
         String cluster,
         String node,
         Map<String, Address> nodes,
         Optional<PeerTls> tls,
-        PeerBounds bounds) {
+        PeerBounds bounds,
+        Optional<Address> advertised) {
+    /** The regular expression of a node's name. */
+    public static final String NAME = "[A-Za-z0-9._-]{1,64}";
+
+    /** Every node is connected to every other one. */
+    public static final int NODES_MAX = 64;
+
     private static final int CONNECT_MILLIS = 1_000;
     private static final long HANDSHAKE_SECONDS = 2;
     private static final int NAME_LENGTH_MAX = 255;
@@ -38,6 +47,16 @@ public record PeerSettings(
                 .anyMatch(name -> name.length() > NAME_LENGTH_MAX)) {
             throw new IllegalArgumentException("a name is longer than " + NAME_LENGTH_MAX);
         }
+    }
+
+    /** The settings of a node that works only with {@code nodes}. */
+    public PeerSettings(
+            String cluster,
+            String node,
+            Map<String, Address> nodes,
+            Optional<PeerTls> tls,
+            PeerBounds bounds) {
+        this(cluster, node, nodes, tls, bounds, Optional.empty());
     }
 
     NetServerOptions serverOptions() {

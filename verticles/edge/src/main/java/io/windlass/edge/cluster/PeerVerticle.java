@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +29,7 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
     private static final int LOGGED_REFUSALS_MAX = 100;
 
     private final PeerSettings settings;
+    private final PeerRoster roster;
     private final Map<String, Peer> peers;
     private final MessageDispatcher arrivals;
     private final ClockSkewLog clocks;
@@ -36,9 +38,10 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
     private NetClient client;
     private int port;
 
-    PeerVerticle(PeerSettings settings, Map<String, Peer> peers, MessageDispatcher arrivals) {
+    PeerVerticle(PeerSettings settings, PeerRoster roster, MessageDispatcher arrivals) {
         this.settings = settings;
-        this.peers = peers;
+        this.roster = roster;
+        this.peers = roster.peers();
         this.arrivals = arrivals;
         this.clocks = new ClockSkewLog(settings.node(), peers);
     }
@@ -55,7 +58,7 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
 
     @Override
     public Future<?> stop() {
-        peers.values().forEach(Peer::stop);
+        roster.stop();
         List<Incoming> open = List.copyOf(connections);
         connections.clear();
         open.forEach(connection -> connection.close("this node is stopping"));
@@ -69,16 +72,13 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
 
     @Override
     public Optional<String> refusal(PeerHello hello) {
-        Optional<String> refusal = hello.refusal(settings);
-        return refusal.isPresent() || peers.get(hello.from()).hasData(hello.data())
-                ? refusal
-                : Optional.of("node " + hello.from() + " has data of another cluster");
+        return hello.refusal(settings).or(() -> roster.refusal(hello));
     }
 
     /** Replaces any older connection from the same node. */
     @Override
     public Peer welcome(Incoming connection, PeerHello hello) {
-        Peer peer = peers.get(hello.from());
+        Peer peer = roster.admit(hello);
         List.copyOf(connections).stream()
                 .filter(older -> older.from().filter(peer::equals).isPresent())
                 .forEach(older -> older.close("there is a newer one"));
@@ -100,7 +100,7 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
 
     private void onListening(NetServer server) {
         port = server.actualPort();
-        peers.values().forEach(peer -> peer.start(client));
+        roster.start(client);
         vertx.setTimer(TURN_MILLIS, now -> turn());
     }
 
@@ -138,6 +138,11 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
         long nowNanos = System.nanoTime();
         peers.values().forEach(peer -> peer.turn(nowNanos));
         List.copyOf(connections).forEach(Incoming::turn);
+        roster.turn(
+                connections.stream()
+                        .flatMap(connection -> connection.from().stream())
+                        .map(Peer::name)
+                        .collect(Collectors.toSet()));
         clocks.turn();
         vertx.setTimer(TURN_MILLIS, now -> turn());
     }

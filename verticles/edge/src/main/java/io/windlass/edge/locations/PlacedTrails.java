@@ -213,6 +213,12 @@ public final class PlacedTrails implements Trails {
                 .toList();
     }
 
+    /** Whether this node has all histories of a partition; true for one without users. */
+    public boolean isWhole(int partition) {
+        PartitionTrails trails = stores.get(partition);
+        return trails == null ? !places.partitions().contains(partition) : trails.isWhole();
+    }
+
     /** Flushes the queued steps and closes the files. */
     public Future<Void> close() {
         isClosed = true;

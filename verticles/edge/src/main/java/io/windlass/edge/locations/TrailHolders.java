@@ -9,7 +9,7 @@ import java.util.function.IntFunction;
  * The places of the partitions of users.
  *
  * @param self this node
- * @param others all other nodes
+ * @param others all other nodes, a live view
  * @param partitions their numbers, in order
  * @param replicas the nodes that have a partition or are getting it; none without a placement
  */

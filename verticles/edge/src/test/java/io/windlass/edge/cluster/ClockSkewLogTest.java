@@ -9,7 +9,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +82,12 @@ class ClockSkewLogTest {
     private Peer peer(String name) {
         Cluster cluster = new Cluster("a", "b", "c");
         PeerMeters meters = new PeerMeters(new SimpleMeterRegistry(), name);
-        return new Peer(name, cluster.settings("a"), meters, vertx, new AtomicReference<>(""));
+        return new Peer(
+                name,
+                cluster.settings("a").nodes().get(name),
+                cluster.settings("a"),
+                meters,
+                vertx,
+                new OwnData());
     }
 }

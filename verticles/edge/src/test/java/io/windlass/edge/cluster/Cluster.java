@@ -44,6 +44,19 @@ final class Cluster implements AutoCloseable {
         return new PeerSettings("test", name, nodes, Optional.empty(), PeerBounds.USUAL);
     }
 
+    /** The settings of a node that lists only {@code names} and tells others its address. */
+    static PeerSettings listing(PeerSettings all, String... names) {
+        Map<String, Address> some = new HashMap<>(all.nodes());
+        some.keySet().retainAll(List.of(names));
+        return new PeerSettings(
+                all.cluster(),
+                all.node(),
+                some,
+                all.tls(),
+                all.bounds(),
+                Optional.of(some.get(all.node())));
+    }
+
     /** The same with other bounds. */
     static PeerSettings bounded(PeerSettings all, PeerBounds bounds) {
         return new PeerSettings(all.cluster(), all.node(), all.nodes(), all.tls(), bounds);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /**
  * The sealed files of one partition. Used on the reader's loop only, though returned values may
@@ -20,7 +21,7 @@ public final class Archive implements Closeable {
     private final Disk disk;
     private final ArchiveFiles files;
     private final SealedFileCache open;
-    private final long filterBytes;
+    private final LongSupplier filterBytes;
     private final Map<String, ArchivedTable> tables = new TreeMap<>();
 
     /** The sort buffers, shared because only one file is written at a time. */
@@ -34,7 +35,7 @@ public final class Archive implements Closeable {
      * @param filterBytes the memory budget for the full filters of all tables; the rest move to
      *     disk
      */
-    public Archive(Disk disk, String logDirectory, long filterBytes) {
+    public Archive(Disk disk, String logDirectory, LongSupplier filterBytes) {
         this.disk = disk;
         this.files = new ArchiveFiles(disk, logDirectory);
         this.open = new SealedFileCache(disk, files);
@@ -145,6 +146,6 @@ public final class Archive implements Closeable {
     /** Tables with small files keep to a small budget of their own, so they take no share. */
     private long filterShare() {
         long large = tables.values().stream().filter(ArchivedTable::hasLargeFiles).count();
-        return filterBytes / Math.max(1, large);
+        return filterBytes.getAsLong() / Math.max(1, large);
     }
 }

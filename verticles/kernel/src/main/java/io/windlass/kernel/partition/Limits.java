@@ -1,6 +1,8 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.ports.MemoryPool;
+import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * The bounds of one partition's queues and batches.
@@ -49,8 +51,18 @@ public record Limits(
      * @param tables the part of its group's tables, with the shares of tenants
      * @param commands the part of all waiting commands
      * @param queuedBytes this partition's limit in that part
+     * @param replicas the number of replicas that share {@code tables} at present, if that changes
      */
-    public record Budget(MemoryPool tables, MemoryPool commands, long queuedBytes) {
+    public record Budget(
+            MemoryPool tables,
+            MemoryPool commands,
+            long queuedBytes,
+            Optional<IntSupplier> replicas) {
+        /** The parts of a partition whose limit for tables is fixed. */
+        public Budget(MemoryPool tables, MemoryPool commands, long queuedBytes) {
+            this(tables, commands, queuedBytes, Optional.empty());
+        }
+
         static Budget none() {
             return new Budget(
                     new MemoryPool("this group", Long.MAX_VALUE),
@@ -63,6 +75,22 @@ public record Limits(
     public Limits within(Budget other) {
         return new Limits(
                 inboxCommands, frameEvents, frameBytes, framesInFlight, waitNanos, state, other);
+    }
+
+    /** Returns a copy whose tables get one of as many shares as {@code replicas} says. */
+    public Limits sharing(IntSupplier replicas) {
+        return within(
+                new Budget(
+                        budget.tables, budget.commands, budget.queuedBytes, Optional.of(replicas)));
+    }
+
+    /** The bounds of the state with the present share of memory. Any thread. */
+    public State stateNow() {
+        long bytes =
+                budget.replicas
+                        .map(count -> budget.tables.limit() / count.getAsInt())
+                        .orElse(state.tableBytes);
+        return bytes == state.tableBytes ? state : withTables(bytes).state;
     }
 
     /** Returns a copy with another memory limit for the tables. */

@@ -27,16 +27,19 @@ final class SpaceGuard {
     /** The minimum number of rows that justifies a file. */
     private static final int FILE_ROWS_MIN = 1_024;
 
-    private final Limits.State limits;
+    private final Limits all;
     private final MemoryPool pool;
     private final TenantShares shares;
     private final PartitionObserver observer;
+    private Limits.State limits;
     private Headroom headroom;
     private long tableBytes;
     private long lastingBytes;
+    private boolean isMeasured;
 
     SpaceGuard(Limits limits, TenantShares shares, PartitionObserver observer) {
-        this.limits = limits.state();
+        this.all = limits;
+        this.limits = limits.stateNow();
         this.pool = limits.budget().tables();
         this.shares = shares;
         this.observer = observer;
@@ -50,6 +53,8 @@ final class SpaceGuard {
      * @param sealing whether an archive file is being written, after which rows can be evicted
      */
     void measure(Tables tables, boolean sealing) {
+        isMeasured = true;
+        limits = all.stateNow();
         tableBytes = tables.memoryBytes();
         lastingBytes = tableBytes - tables.ageing().memoryBytes();
         observer.memory(tableBytes);
@@ -75,6 +80,11 @@ final class SpaceGuard {
             headroom = now;
             observer.headroom(now);
         }
+    }
+
+    /** Whether the share of memory differs from that of the last measurement. */
+    boolean isResized() {
+        return isMeasured && all.stateNow().tableBytes() != limits.tableBytes();
     }
 
     /** Whether ids are evicted as soon as they are archived. */

@@ -54,7 +54,7 @@ final class Upkeep {
         this.shares = new TenantShares(world, tables, all, observer);
         this.room = new SpaceGuard(all, shares, observer);
         String directory = reader.settings().directory();
-        Archive archive = new Archive(world.disk(), directory, limits.filterBytes());
+        Archive archive = new Archive(world.disk(), directory, () -> all.stateNow().filterBytes());
         this.archivist =
                 new Archivist(world, limits.ids(), room, archive, tables.ageing(), observer);
         Snapshots snapshots = new Snapshots(world.disk(), reader, archive);
@@ -190,6 +190,9 @@ final class Upkeep {
 
     /** Runs periodic work. */
     void sweep() {
+        if (room.isResized()) {
+            measure();
+        }
         keeping.sweep();
         thinning.ifPresent(LogThinning::sweep);
         care.sweep();

@@ -97,7 +97,13 @@ public final class ClusterView {
         return isUp(node) && unaware(node).isEmpty();
     }
 
-    /** The nodes whose settings lack {@code node}. */
+    /** Whether a node has switched the group of a partition off, so that it cannot move. */
+    public boolean isSwitchedOff(int partition) {
+        return reports.values().stream()
+                .anyMatch(report -> report.settings().switchedOff().contains(partition));
+    }
+
+    /** The nodes that do not connect to {@code node}. */
     public List<String> unaware(String node) {
         return reports.keySet().stream()
                 .filter(other -> !reports.get(other).settings().nodes().contains(node))
@@ -115,7 +121,13 @@ public final class ClusterView {
             while (from.hasNext() || to.hasNext()) {
                 Optional<String> receiver = next(to);
                 OptionalInt percent = percent(partition, receiver);
-                moves.add(new Move(partition, next(from), receiver, percent));
+                moves.add(
+                        new Move(
+                                partition,
+                                next(from),
+                                receiver,
+                                percent,
+                                isSwitchedOff(partition)));
             }
         }
         return moves;
@@ -129,6 +141,22 @@ public final class ClusterView {
                                 replicas(one.getKey()).stream().filter(this::isUp).count()
                                         < one.getValue().target().size())
                 .count();
+    }
+
+    /**
+     * The nodes that keep their replicas now: the assigned ones, and the other voters while one of
+     * those lacks files outside the log. A voter that is down might never send its files, so then
+     * nobody waits.
+     */
+    List<String> keepers(int partition, Assignment place) {
+        List<String> voters = replicas(partition);
+        boolean isFilling =
+                place.nodes().stream()
+                        .filter(this::isUp)
+                        .anyMatch(node -> !reports.get(node).isWhole(partition));
+        return isFilling && voters.stream().allMatch(this::isUp)
+                ? Stream.concat(place.nodes().stream(), voters.stream()).distinct().toList()
+                : place.nodes();
     }
 
     /** The nodes that are up and have files of a partition. */

@@ -65,9 +65,7 @@ final class Gossip {
             Sink sink = new Sink(256).u8(REPORT);
             own.write(sink);
             List<byte[]> message = List.of(sink.toBytes());
-            settings.nodes().stream()
-                    .filter(link::isReachable)
-                    .forEach(node -> link.send(node, message));
+            sendToAll(message);
         }
         reports.keySet().removeIf(node -> !node.equals(settings.node()) && !link.isReachable(node));
         for (Map.Entry<String, NodeReport> other : reports.entrySet()) {
@@ -90,8 +88,11 @@ final class Gossip {
 
     /** Tells all nodes of a placement that this one has decided. */
     void announce(Placement placement) {
-        List<byte[]> message = List.of(new byte[] {COMMITTED}, placement.encode());
-        settings.nodes().stream()
+        sendToAll(List.of(new byte[] {COMMITTED}, placement.encode()));
+    }
+
+    private void sendToAll(List<byte[]> message) {
+        reports.get(settings.node()).settings().nodes().stream()
                 .filter(link::isReachable)
                 .forEach(node -> link.send(node, message));
     }

@@ -18,6 +18,7 @@ import java.util.TreeSet;
  * @param cluster the id of the cluster whose data it has; empty for none
  * @param placement the version of its placement
  * @param held the partitions of which it has files or runs a replica
+ * @param filling those of them whose files outside the log it still copies
  * @param leads the partitions that it leads
  */
 public record NodeReport(
@@ -26,18 +27,31 @@ public record NodeReport(
         String cluster,
         long placement,
         SortedSet<Integer> held,
+        SortedSet<Integer> filling,
         SortedMap<Integer, Lead> leads) {
     /** Whether it has a partition other than the placement's own. */
     boolean hasData() {
         return !held.isEmpty() && held.last() != Placement.OWN_GROUP;
     }
 
+    boolean isWhole(int partition) {
+        return held.contains(partition) && !filling.contains(partition);
+    }
+
     void write(Sink sink) {
-        sink.text(settings.node()).text(settings.zone()).text(settings.version());
+        sink.text(settings.node())
+                .text(settings.zone())
+                .text(settings.address())
+                .text(settings.version());
         write(sink, settings.nodes());
-        sink.u8(settings.replicas()).u64(settings.bytesPerSecond());
+        sink.u8(settings.replicas())
+                .u64(settings.bytesPerSecond())
+                .u16(settings.switchedOff().size());
+        settings.switchedOff().forEach(sink::u16);
         sink.u16(format).text(cluster).u64(placement).u16(held.size());
         held.forEach(sink::u16);
+        sink.u16(filling.size());
+        filling.forEach(sink::u16);
         sink.u16(leads.size());
         leads.forEach(
                 (partition, lead) -> {
@@ -53,20 +67,21 @@ public record NodeReport(
                         source.text(),
                         source.text(),
                         source.text(),
+                        source.text(),
                         names(source),
                         source.u8(),
-                        source.u64());
+                        source.u64(),
+                        numbers(source));
         NodeReport read =
                 new NodeReport(
                         settings,
                         source.u16(),
                         source.text(),
                         source.u64(),
-                        new TreeSet<>(),
+                        new TreeSet<>(numbers(source)),
+                        new TreeSet<>(numbers(source)),
                         new TreeMap<>());
-        for (int left = source.u16(); left > 0; left--) {
-            read.held.add(source.u16());
-        }
+
         for (int left = source.u16(); left > 0; left--) {
             int partition = source.u16();
             Lead lead = new Lead(source.u32(), names(source), new TreeMap<>());
@@ -81,6 +96,14 @@ public record NodeReport(
     private static void write(Sink sink, List<String> names) {
         sink.u8(names.size());
         names.forEach(sink::text);
+    }
+
+    private static List<Integer> numbers(Source source) {
+        List<Integer> numbers = new ArrayList<>();
+        for (int left = source.u16(); left > 0; left--) {
+            numbers.add(source.u16());
+        }
+        return List.copyOf(numbers);
     }
 
     private static List<String> names(Source source) {

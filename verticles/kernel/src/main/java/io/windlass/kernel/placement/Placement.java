@@ -16,7 +16,7 @@ import java.util.TreeMap;
  *
  * <pre>
  *   format u8 | version u64 | cluster text | replicas u8
- *   | nodes u8, each: name text, zone text, state u8
+ *   | nodes u8, each: name text, zone text, address text, number u8, state u8
  *   | partitions u16, each: number u16, founding u8, nodes, target
  *   nodes, target: count u8, then the index of each node u8
  * </pre>
@@ -58,6 +58,11 @@ public record Placement(
     /** Whether a node is known and in a state. */
     public boolean is(String node, PlacedNode.State state) {
         return nodes.containsKey(node) && nodes.get(node).state() == state;
+    }
+
+    /** Whether a node is known and has not been removed. */
+    public boolean has(String node) {
+        return nodes.containsKey(node) && !is(node, PlacedNode.State.REMOVED);
     }
 
     /** Whether the partitions that existed before it are listed, so that it may be edited. */
@@ -109,7 +114,12 @@ public record Placement(
                         .u8(replicas)
                         .u8(nodes.size());
         nodes.forEach(
-                (name, node) -> sink.text(name).text(node.zone()).u8(STATES.indexOf(node.state())));
+                (name, node) ->
+                        sink.text(name)
+                                .text(node.zone())
+                                .text(node.address())
+                                .u8(node.number())
+                                .u8(STATES.indexOf(node.state())));
         List<String> names = List.copyOf(nodes.keySet());
         sink.u16(partitions.size());
         partitions.forEach(
@@ -129,7 +139,10 @@ public record Placement(
                 new Placement(
                         source.u64(), source.text(), source.u8(), new TreeMap<>(), new TreeMap<>());
         for (int left = source.u8(); left > 0; left--) {
-            read.nodes.put(source.text(), new PlacedNode(source.text(), STATES.get(source.u8())));
+            read.nodes.put(
+                    source.text(),
+                    new PlacedNode(
+                            source.text(), source.text(), source.u8(), STATES.get(source.u8())));
         }
         List<String> names = List.copyOf(read.nodes.keySet());
         for (int left = source.u16(); left > 0; left--) {

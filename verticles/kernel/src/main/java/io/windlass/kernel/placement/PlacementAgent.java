@@ -197,12 +197,15 @@ public final class PlacementAgent {
         SortedMap<Integer, Lead> leads = new TreeMap<>();
         seats.forEach(
                 (partition, seat) -> seat.lead().ifPresent(lead -> leads.put(partition, lead)));
+        SortedSet<Integer> filling = new TreeSet<>(held);
+        filling.removeIf(host::isWhole);
         return new NodeReport(
-                settings,
+                settings.connectedTo(host.nodes()),
                 host.format(),
                 host.cluster(),
                 placement.version(),
                 new TreeSet<>(held),
+                filling,
                 leads);
     }
 
@@ -292,10 +295,7 @@ public final class PlacementAgent {
         }
         String self = settings.node();
         try {
-            boolean wasMember =
-                    placement.is(self, PlacedNode.State.ACTIVE)
-                            || placement.is(self, PlacedNode.State.LEAVING);
-            if (wasMember && next.is(self, PlacedNode.State.REMOVED)) {
+            if (placement.has(self) && !next.has(self)) {
                 PlacementFile.markRemoved(world.disk());
                 isRunning = false;
                 host.removed();

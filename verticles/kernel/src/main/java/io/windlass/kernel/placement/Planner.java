@@ -41,7 +41,7 @@ public final class Planner {
     }
 
     /** Spreads {@code replicas} replicas of every partition evenly over the active nodes. */
-    public static Placement rebalance(Placement placement, int replicas) {
+    static Placement rebalance(Placement placement, int replicas) {
         Planner planner = new Planner(placement.withReplicas(replicas), node -> true);
         planner.targets.keySet().forEach(planner::trim);
         planner.targets.keySet().forEach(planner::fill);
@@ -49,6 +49,17 @@ public final class Planner {
         planner.level(false);
         planner.level(true);
         return planner.result();
+    }
+
+    /** Like {@link #rebalance(Placement, int)}, but leaves the partitions that cannot move. */
+    public static Placement rebalance(ClusterView view, int replicas) {
+        Placement before = view.placement();
+        SortedMap<Integer, Assignment> movable = new TreeMap<>(before.partitions());
+        movable.keySet().removeIf(view::isSwitchedOff);
+        Placement planned = rebalance(before.with(before.nodes(), movable), replicas);
+        SortedMap<Integer, Assignment> all = new TreeMap<>(before.partitions());
+        all.putAll(planned.partitions());
+        return planned.with(before.nodes(), all);
     }
 
     /** Moves the replicas of one node to the others, and no other replica. */

@@ -1,6 +1,7 @@
 package io.windlass.kernel.placement;
 
 import io.windlass.kernel.raft.ReplicaPlacement;
+import java.util.List;
 
 /** The node that a {@link PlacementAgent} directs. Called on the agent's loop. */
 public interface ReplicaHost {
@@ -19,6 +20,12 @@ public interface ReplicaHost {
 
     /** The placement could not be written. The agent tries again. */
     void failed(Throwable cause);
+
+    /** The nodes that it connects to, and itself; they may be more than its settings name. */
+    List<String> nodes();
+
+    /** Whether it has all that follows a partition outside the log, such as samples. */
+    boolean isWhole(int partition);
 
     /** The event format that the node writes. */
     int format();

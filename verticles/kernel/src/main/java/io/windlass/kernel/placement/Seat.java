@@ -51,7 +51,9 @@ final class Seat implements ReplicaPlacement {
                                                     .distinct()
                                                     .toList();
                                     return new Wanted(
-                                            place.nodes(),
+                                            place.isFounding()
+                                                    ? place.nodes()
+                                                    : view.keepers(partition, place),
                                             known,
                                             place.isFounding(),
                                             bytesPerSecond);

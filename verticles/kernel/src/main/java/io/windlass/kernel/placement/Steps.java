@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * The changes that the leader of the placement makes by itself, from the reports of the nodes: it
@@ -118,21 +119,35 @@ final class Steps {
                 .map(Placement::next);
     }
 
-    /** A node that has seen its removal and goes on has started anew, on an empty disk. */
+    /**
+     * A node that has seen a placement without itself and goes on is new, or has started anew on an
+     * empty disk. One that was removed while it was down stops when it sees that.
+     */
     private void admit() {
         view.reports()
                 .forEach(
                         (name, report) -> {
-                            boolean isNew =
-                                    !nodes.containsKey(name)
-                                            || (before.is(name, State.REMOVED)
-                                                    && report.placement() == before.version());
-                            nodes.put(
-                                    name,
-                                    new PlacedNode(
-                                            report.settings().zone(),
-                                            isNew ? State.ACTIVE : nodes.get(name).state()));
+                            boolean isMember = before.has(name);
+                            if (isMember || report.placement() == before.version()) {
+                                PlacementSettings own = report.settings();
+                                State state = isMember ? nodes.get(name).state() : State.ACTIVE;
+                                nodes.put(
+                                        name,
+                                        new PlacedNode(
+                                                own.zone(), own.address(), number(name), state));
+                            }
                         });
+    }
+
+    private int number(String node) {
+        if (nodes.containsKey(node)) {
+            return nodes.get(node).number();
+        }
+        List<Integer> taken = nodes.values().stream().map(PlacedNode::number).toList();
+        return IntStream.iterate(1, n -> n + 1)
+                .filter(n -> !taken.contains(n))
+                .findFirst()
+                .orElseThrow();
     }
 
     private Assignment step(Assignment place, Lead lead) {

@@ -21,7 +21,7 @@ class ArchiveTest {
     private static final String DIRECTORY = "partitions/1";
 
     private final SimulatedDisk disk = new SimulatedDisk(new Random(1)::nextLong);
-    private final Archive archive = new Archive(disk, DIRECTORY, 1L << 40);
+    private final Archive archive = new Archive(disk, DIRECTORY, () -> 1L << 40);
 
     @Test
     void everyRowOfAFileIsFoundAndNothingElse() throws IOException {
@@ -52,7 +52,7 @@ class ArchiveTest {
                         number -> number << 44,
                         number -> Hashes.mix(number / 700));
         for (LongUnaryOperator hashing : hashings) {
-            Archive tricked = new Archive(new SimulatedDisk(() -> 0), DIRECTORY, 1L << 40);
+            Archive tricked = new Archive(new SimulatedDisk(() -> 0), DIRECTORY, () -> 1L << 40);
             seal(tricked, SampleRows.of(1, 1_700, hashing));
             for (long number = 1; number <= 1_700; number++) {
                 assertFound(tricked, number, hashing);
@@ -66,7 +66,7 @@ class ArchiveTest {
         for (int file = 0; file < 60; file++) {
             seal(archive, SampleRows.of(1 + file * 200L, 200));
         }
-        Archive restarted = new Archive(disk, DIRECTORY, 1L << 40);
+        Archive restarted = new Archive(disk, DIRECTORY, () -> 1L << 40);
         List<SealedFileInfo> named =
                 IntStream.range(0, 50)
                         .mapToObj(file -> SampleRows.of(1 + file * 200L, 200).holding())
@@ -133,7 +133,9 @@ class ArchiveTest {
             assertThrows(DamagedArchiveException.class, () -> verify(other, rows.holding()));
             assertThrows(
                     Exception.class,
-                    () -> new Archive(other, DIRECTORY, 1L << 40).open(List.of(rows.holding())));
+                    () ->
+                            new Archive(other, DIRECTORY, () -> 1L << 40)
+                                    .open(List.of(rows.holding())));
         }
     }
 
@@ -144,14 +146,14 @@ class ArchiveTest {
         for (int seed = 0; seed < 40; seed++) {
             int steps = seed % 8;
             SimulatedDisk failing = new SimulatedDisk(new Random(seed)::nextLong);
-            SealedWriter writer = new Archive(failing, DIRECTORY, 1L << 40).writer(rows);
+            SealedWriter writer = new Archive(failing, DIRECTORY, () -> 1L << 40).writer(rows);
             boolean more = true;
             for (int step = 0; step < steps && more; step++) {
                 more = writer.step();
             }
             failing.crash();
             failing.restart();
-            Archive after = new Archive(failing, DIRECTORY, 1L << 40);
+            Archive after = new Archive(failing, DIRECTORY, () -> 1L << 40);
             if (more) {
                 assertThrows(Exception.class, () -> after.open(List.of(rows.holding())));
                 seal(after, rows);

@@ -32,7 +32,7 @@ class SealedFormatTest {
 
     private static void assertLooksLike(String name, SampleRows rows) throws IOException {
         SimulatedDisk disk = new SimulatedDisk(() -> 0);
-        ArchiveTest.seal(new Archive(disk, "partitions/1", 1L << 40), rows);
+        ArchiveTest.seal(new Archive(disk, "partitions/1", () -> 1L << 40), rows);
         String path = disk.paths().get(0);
         String last = String.format("%020d", 17 + rows.count() - 1);
         assertEquals("partitions/1/archive/samples-00000000000000000017-" + last + ".sealed", path);

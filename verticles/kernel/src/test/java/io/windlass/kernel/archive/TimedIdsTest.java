@@ -42,7 +42,7 @@ class TimedIdsTest {
             SimulatedDisk own = new SimulatedDisk(() -> 0);
             Archive archive = filled(own, clock);
             assertAllFound(archive, clock);
-            Archive restarted = new Archive(own, DIRECTORY, 1L << 40);
+            Archive restarted = new Archive(own, DIRECTORY, () -> 1L << 40);
             restarted.open(holdings(clock));
             assertAllFound(restarted, clock);
         }
@@ -61,7 +61,7 @@ class TimedIdsTest {
     @Test
     void fullFiltersLeaveMemoryAndStillKnowTheirKeys() throws IOException {
         LongUnaryOperator clock = number -> number % 2 == 0 ? -1 : NOW + number;
-        Archive archive = new Archive(disk, DIRECTORY, FILTER_BYTES);
+        Archive archive = new Archive(disk, DIRECTORY, () -> FILTER_BYTES);
         long most = 0;
         for (int file = 0; file < FILES; file++) {
             ArchiveTest.seal(archive, rows(file, clock));
@@ -72,13 +72,13 @@ class TimedIdsTest {
         int asked = archive.filters(SampleRows.TABLE).size();
         assertTrue(asked <= 8, "filters that are asked for each id: " + asked);
         assertAllFound(archive, clock);
-        Archive restarted = new Archive(disk, DIRECTORY, FILTER_BYTES);
+        Archive restarted = new Archive(disk, DIRECTORY, () -> FILTER_BYTES);
         restarted.open(holdings(clock));
         assertAllFound(restarted, clock);
     }
 
     private static Archive filled(SimulatedDisk disk, LongUnaryOperator clock) throws IOException {
-        Archive archive = new Archive(disk, DIRECTORY, 1L << 40);
+        Archive archive = new Archive(disk, DIRECTORY, () -> 1L << 40);
         for (int file = 0; file < FILES; file++) {
             ArchiveTest.seal(archive, rows(file, clock));
         }

@@ -99,7 +99,7 @@ class PlannerTest {
         for (int i = 0; i < count; i++) {
             nodes.put(
                     "n" + (10 + i),
-                    new PlacedNode(zones == 0 ? "" : "z" + i % zones, State.ACTIVE));
+                    new PlacedNode(zones == 0 ? "" : "z" + i % zones, "", i + 1, State.ACTIVE));
         }
         return placement.with(nodes, placement.partitions());
     }

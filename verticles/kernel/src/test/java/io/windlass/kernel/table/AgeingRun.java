@@ -34,7 +34,7 @@ final class AgeingRun {
         this.newest = newest;
         this.inFile = inFile;
         this.disk = new SimulatedDisk(random::nextLong);
-        this.archive = new Archive(disk, "partitions/1", 1L << 40);
+        this.archive = new Archive(disk, "partitions/1", () -> 1L << 40);
     }
 
     private static Tables tables() {
@@ -115,7 +115,7 @@ final class AgeingRun {
         disk.kill();
         disk.restart();
         List<SealedFileInfo> holdings = cut.holdings();
-        archive = new Archive(disk, "partitions/1", 1L << 40);
+        archive = new Archive(disk, "partitions/1", () -> 1L << 40);
         archive.open(holdings);
         tables = tables();
         tables.ageing().begin(holdings, archive::filters);

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * The nodes of a cluster, as metrics see them.
  *
  * @param node the name of this one
- * @param others the names of the other nodes; empty for a single node
+ * @param others the names of the other nodes, a live view; empty for a single node
  * @param links the links to the other nodes, by number
  * @param leader the node that scrapes and evaluates rules, as far as is known here
  * @param placed the nodes that keep the samples; none if all do

@@ -20,7 +20,7 @@ public final class Aged {
 
     private final Ageing ageing;
     private final Archive archive =
-            new Archive(new SimulatedDisk(() -> 0), "partitions/1", 1L << 40);
+            new Archive(new SimulatedDisk(() -> 0), "partitions/1", () -> 1L << 40);
 
     /** Begins without files. */
     public Aged(Ageing ageing) {
