@@ -57,7 +57,7 @@ class ClusterSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {82, 116})
+    @ValueSource(longs = {82, 116, 1_104, 2_147})
     void aSeedWithMovesThatHasFoundSomethingStaysGreen(long seed) {
         assertEquals(Optional.empty(), PlacedSimulation.run(seed).failure());
     }

@@ -1,5 +1,6 @@
 package io.windlass.server.simulation.cluster;
 
+import io.windlass.server.simulation.harness.Caller;
 import io.windlass.server.simulation.harness.Chance;
 import io.windlass.server.simulation.harness.Client;
 import io.windlass.server.simulation.harness.Drawn;
@@ -9,10 +10,12 @@ import io.windlass.server.simulation.harness.NodeUnderTest;
 import io.windlass.server.simulation.harness.Result;
 import io.windlass.server.simulation.harness.Scheduler;
 import io.windlass.server.simulation.harness.SharedChanges;
+import io.windlass.server.simulation.harness.SimulatedClock;
 import io.windlass.server.simulation.harness.Stage;
 import io.windlass.server.simulation.harness.Trace;
 import io.windlass.server.simulation.harness.Violation;
 import io.windlass.server.simulation.hotel.HotelSimulation;
+import io.windlass.server.simulation.payment.PaymentSimulation;
 import io.windlass.server.simulation.wallet.Answers;
 import io.windlass.server.simulation.wallet.Crossings;
 import io.windlass.server.simulation.wallet.Habits;
@@ -25,12 +28,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One run of one seed with four or five nodes whose partitions are placed and moved. They host all
- * features of the money group; the clients are those of the wallet, or the guests of a hotel.
+ * One run of one seed with four or five nodes whose partitions are placed and moved. Its clients
+ * are those of the wallet, the guests of a hotel, or buyers who pay by card.
  */
 final class PlacedSimulation implements Stage {
     private static final long PATIENCE_NANOS = 120 * Scheduler.SECOND;
-    private static final int HOTEL_EVERY = 5;
+    private static final int HOTEL_EVERY = 10;
+    private static final int PAYMENTS_EVERY = 20;
     private static final int ENDING_EVERY = 20;
 
     private final long seed;
@@ -39,7 +43,7 @@ final class PlacedSimulation implements Stage {
     private final Trace trace = new Trace(scheduler);
     private final List<Ledger> ledgers = new ArrayList<>();
     private final Crossings crossings = new Crossings();
-    private final SameFeatures lending = SameFeatures.ofMoney(new Lending.Honest());
+    private final SameFeatures lending;
     private final ClusterDrawn drawn;
     private final Drawn each;
     private final Cluster cluster;
@@ -54,6 +58,7 @@ final class PlacedSimulation implements Stage {
         this.chance = new Chance(seed);
         this.drawn = ClusterDrawn.of(chance.fork(), chance.percent(70) ? 4 : 5).with(this::sized);
         this.each = drawn.nodes().get(0);
+        this.lending = lending();
         SharedChanges shared = new SharedChanges();
         for (int number = 1; number <= each.partitions(); number++) {
             ledgers.add(new Ledger(number, shared, crossings));
@@ -77,7 +82,23 @@ final class PlacedSimulation implements Stage {
         return new PlacedSimulation(seed).run();
     }
 
+    private boolean hasBuyers() {
+        return seed % PAYMENTS_EVERY == 7;
+    }
+
+    private SameFeatures lending() {
+        Lending honest = new Lending.Honest();
+        if (hasBuyers()) {
+            return new SameFeatures(
+                    honest, PaymentSimulation.features(chance.fork(), chance.percent(50)));
+        }
+        return seed % HOTEL_EVERY == 0 ? SameFeatures.ofMoney(honest) : new SameFeatures(honest);
+    }
+
     private Drawn sized(Drawn usual) {
+        if (hasBuyers()) {
+            return usual.withFrames(PaymentSimulation.FRAME_BYTES_MIN);
+        }
         return switch ((int) (seed % ENDING_EVERY)) {
             case 1 -> usual.endingSoon();
             case 11 -> usual.archiving();
@@ -91,7 +112,10 @@ final class PlacedSimulation implements Stage {
     private Result run() {
         Optional<String> failure = Optional.empty();
         try {
-            if (seed % HOTEL_EVERY == 0) {
+            if (hasBuyers()) {
+                beginFaults();
+                new PaymentSimulation(chance.fork(), each, lending.features(), this).live();
+            } else if (seed % HOTEL_EVERY == 0) {
                 new HotelSimulation(chance.fork(), each, lending.features(), this).live();
             } else {
                 runWallet();
@@ -142,6 +166,21 @@ final class PlacedSimulation implements Stage {
     }
 
     @Override
+    public Scheduler scheduler() {
+        return scheduler;
+    }
+
+    @Override
+    public Caller.Site site() {
+        return cluster;
+    }
+
+    @Override
+    public List<SimulatedClock> clocks() {
+        return cluster.nodes().stream().map(NodeUnderTest::clock).toList();
+    }
+
+    @Override
     public void boot() {
         accidents.watch();
         cluster.nodes().forEach(NodeUnderTest::boot);
@@ -156,7 +195,7 @@ final class PlacedSimulation implements Stage {
 
     @Override
     public void awaitCalls(String late) {
-        errands.until(late, scheduler.now() + PATIENCE_NANOS, errands::areDone);
+        errands.until(late, scheduler.now() + patienceNanos(), errands::areDone);
     }
 
     @Override
@@ -166,8 +205,7 @@ final class PlacedSimulation implements Stage {
         }
         accidents.end(operator.hasBegun());
         operator.end();
-        // Clients that fill logs have many more calls to make.
-        long until = scheduler.now() + PATIENCE_NANOS * (seed % ENDING_EVERY == 1 ? 3 : 1);
+        long until = scheduler.now() + patienceNanos();
         for (Optional<String> open = unfinished(); open.isPresent(); open = unfinished()) {
             if (scheduler.now() > until) {
                 throw new Violation(
@@ -183,6 +221,11 @@ final class PlacedSimulation implements Stage {
                 scheduler.step();
             }
         }
+    }
+
+    /** Clients that fill logs have many more calls to make, and buyers wait for their provider. */
+    private long patienceNanos() {
+        return PATIENCE_NANOS * (hasBuyers() ? 5 : seed % ENDING_EVERY == 1 ? 3 : 1);
     }
 
     private Optional<String> unfinished() {

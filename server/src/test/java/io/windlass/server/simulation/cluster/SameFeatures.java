@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Gives all nodes the same wallet instance, through which nodes compare the shared tables of
- * partitions on any node. A run without a placement leaves the other features out, since each frame
+ * partitions on any node. A run of wallet clients leaves the other features out, since each frame
  * would walk their empty tables.
  *
  * @param lending supplies everything else

@@ -61,7 +61,7 @@ final class Door<S> {
 
     void call(SharedTable shared, Call call, Consumer<Reply> onReply) {
         if (call.is(Call.RESOLVE)) {
-            ask(packed.handleOf(call.text("account_id")), onReply);
+            ask(packed.handleOf(call.text("account_id")), false, onReply);
             return;
         }
         Endpoint<S> endpoint = endpoints.get(call.endpoint());
@@ -98,7 +98,7 @@ final class Door<S> {
         } else {
             Verb.Asking<S> asking =
                     good(((Verb.Ask<S>) endpoint.verb()).reader().read(request), call);
-            ask(asking, onReply);
+            ask(asking, false, onReply);
         }
     }
 
@@ -110,6 +110,7 @@ final class Door<S> {
         if (step instanceof Plan.Query<S> query) {
             ask(
                     query.asking(),
+                    lives instanceof Holdings,
                     reply ->
                             run(
                                     query.then().apply(reply.answer()),
@@ -183,38 +184,59 @@ final class Door<S> {
 
     /** Asks the partitions from {@code index} on, in rounds; {@code last} is the newest reply. */
     private void gather(
-            Verb.Gathering<S> gathering, int index, Reply last, Consumer<Reply> onReply) {
+            Verb.Gathering<S> gathering,
+            boolean isNewest,
+            int index,
+            Reply last,
+            Consumer<Reply> onReply) {
         if (index == lives.size()) {
             gathering
                     .answer()
                     .ifPresentOrElse(
                             answer -> onReply.accept(new Reply(answer, last.positions(), false)),
-                            () -> gather(gathering, 0, last, onReply));
+                            () -> gather(gathering, isNewest, 0, last, onReply));
         } else if (!gathering.asks(index, lives.size())) {
-            gather(gathering, index + 1, last, onReply);
+            gather(gathering, isNewest, index + 1, last, onReply);
         } else {
             Consumer<Reply> next =
                     reply -> {
                         if (reply.isAccepted()) {
-                            gather(gathering, index + 1, reply, onReply);
+                            gather(gathering, isNewest, index + 1, reply, onReply);
                         } else {
                             onReply.accept(reply);
                         }
                     };
-            lives.get(index)
-                    .post(partition -> partition.ask(feature, gathering.question(index), next));
+            read(
+                    index,
+                    isNewest,
+                    partition -> partition.ask(feature, gathering.question(index), next),
+                    onReply);
         }
     }
 
-    private void ask(Verb.Asking<S> asking, Consumer<Reply> onReply) {
+    private void read(
+            int index, boolean isNewest, Consumer<Partition> task, Consumer<Reply> onReply) {
+        if (isNewest) {
+            deciders.get(index).read(task, () -> onReply.accept(Reply.of(Unavailable.FAILED)));
+        } else {
+            lives.get(index).post(task);
+        }
+    }
+
+    /**
+     * @param isNewest whether the leaders answer, as for a plan on a node whose replicas change
+     */
+    private void ask(Verb.Asking<S> asking, boolean isNewest, Consumer<Reply> onReply) {
         if (!(asking instanceof Verb.Inquiry<S> inquiry)) {
-            gather((Verb.Gathering<S>) asking, 0, Reply.of(Unavailable.FAILED), onReply);
+            gather((Verb.Gathering<S>) asking, isNewest, 0, Reply.of(Unavailable.FAILED), onReply);
             return;
         }
-        deliver(
-                inquiry.route(),
-                partition -> partition.ask(feature, inquiry.question(), onReply),
-                onReply);
+        Consumer<Partition> task = partition -> partition.ask(feature, inquiry.question(), onReply);
+        inquiry.route()
+                .partition(lives.size())
+                .ifPresentOrElse(
+                        index -> read(index, isNewest, task, onReply),
+                        () -> deliver(inquiry.route(), task, onReply));
     }
 
     int send(Batch batch, Consumer<Map<Parcel, Told>> onPart) {

@@ -115,8 +115,13 @@ public record Drawn(
 
     /** A copy whose frames hold the largest step of a group, as those of real nodes do. */
     public Drawn fittingGroups() {
+        return withFrames(2 * FRAME_BYTES_MIN);
+    }
+
+    /** A copy whose frames hold at least {@code bytes}. */
+    public Drawn withFrames(int bytes) {
         LogSettings old = first.log();
-        int frame = Math.max(old.frameBytesMax(), 2 * FRAME_BYTES_MIN);
+        int frame = Math.max(old.frameBytesMax(), bytes);
         LogSettings log =
                 new LogSettings(
                         old.directory(),

@@ -15,9 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Serves pages of features as the edge does. */
-public record PageVisits(NodeUnderTest node, int partitions) {
+public record PageVisits(Caller.Site site, int partitions) {
 
     /** A request to a page. */
     public record Visit(
@@ -62,7 +63,12 @@ public record PageVisits(NodeUnderTest node, int partitions) {
     /** Passes the page on; it is empty if the node failed. */
     public <S> void open(
             Feature<S> feature, String path, Visit visit, Consumer<Optional<PageAnswer>> then) {
-        if (!node.isReady()) {
+        List<Life> lives =
+                IntStream.range(0, partitions)
+                        .mapToObj(site::serving)
+                        .flatMap(Optional::stream)
+                        .toList();
+        if (lives.size() < partitions) {
             then.accept(Optional.empty());
             return;
         }
@@ -73,24 +79,24 @@ public record PageVisits(NodeUnderTest node, int partitions) {
                         .orElseThrow();
         Page.Reading<S> reading = page.reader().read(visit);
         Consumer<Reply> shown = reply -> then.accept(reading.shown().apply(reply.answer()));
-        Up up = node.up().orElseThrow();
+
         if (reading.verb() instanceof Verb.Submit<S> submit) {
             Verb.Intent<S> intent = good(submit.reader().read(visit));
-            up.life(intent.route().partition(partitions).orElseThrow())
+            lives.get(intent.route().partition(partitions).orElseThrow())
                     .post(here -> here.submit(feature, intent.command(), shown));
         } else {
             Verb.Asking<S> asking = good(((Verb.Ask<S>) reading.verb()).reader().read(visit));
             if (!(asking instanceof Verb.Inquiry<S> inquiry)) {
-                gather(up, feature, (Verb.Gathering<S>) asking, 0, shown);
+                gather(lives, feature, (Verb.Gathering<S>) asking, 0, shown);
                 return;
             }
-            up.life(inquiry.route().partition(partitions).orElseThrow())
+            lives.get(inquiry.route().partition(partitions).orElseThrow())
                     .post(here -> here.ask(feature, inquiry.question(), shown));
         }
     }
 
     private <S> void gather(
-            Up up,
+            List<Life> lives,
             Feature<S> feature,
             Verb.Gathering<S> gathering,
             int index,
@@ -100,18 +106,22 @@ public record PageVisits(NodeUnderTest node, int partitions) {
                     .answer()
                     .ifPresentOrElse(
                             answer -> then.accept(Reply.of(answer)),
-                            () -> gather(up, feature, gathering, 0, then));
+                            () -> gather(lives, feature, gathering, 0, then));
+            return;
+        }
+        if (!gathering.asks(index, partitions)) {
+            gather(lives, feature, gathering, index + 1, then);
             return;
         }
         Consumer<Reply> next =
                 reply -> {
                     if (reply.isAccepted()) {
-                        gather(up, feature, gathering, index + 1, then);
+                        gather(lives, feature, gathering, index + 1, then);
                     } else {
                         then.accept(reply);
                     }
                 };
-        up.life(index).post(here -> here.ask(feature, gathering.question(index), next));
+        lives.get(index).post(here -> here.ask(feature, gathering.question(index), next));
     }
 
     private static <T> T good(Read<? extends T> read) {

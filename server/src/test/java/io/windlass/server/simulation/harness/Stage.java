@@ -1,9 +1,24 @@
 package io.windlass.server.simulation.harness;
 
+import java.util.List;
+
 /** The nodes that a scenario of calls runs on, with their accidents. */
 public interface Stage {
     /** Makes the calls. */
     Errands errands();
+
+    Scheduler scheduler();
+
+    /** Finds the replicas that decide. */
+    Caller.Site site();
+
+    /** The clocks of all nodes. */
+    List<SimulatedClock> clocks();
+
+    /** The time of the clock that is furthest ahead. */
+    default long epochNanos() {
+        return clocks().stream().mapToLong(SimulatedClock::epochNanos).max().orElseThrow();
+    }
 
     /** Starts the nodes. */
     void boot();

@@ -1,6 +1,7 @@
 package io.windlass.server.simulation.payment;
 
 import io.windlass.kernel.feature.Feature;
+import io.windlass.server.simulation.harness.Caller;
 import io.windlass.server.simulation.harness.Chance;
 import io.windlass.server.simulation.harness.Drawn;
 import io.windlass.server.simulation.harness.Errands;
@@ -11,6 +12,7 @@ import io.windlass.server.simulation.harness.NodeUnderTest;
 import io.windlass.server.simulation.harness.Result;
 import io.windlass.server.simulation.harness.Scheduler;
 import io.windlass.server.simulation.harness.SharedChanges;
+import io.windlass.server.simulation.harness.SimulatedClock;
 import io.windlass.server.simulation.harness.Stage;
 import io.windlass.server.simulation.harness.Trace;
 import io.windlass.server.simulation.wallet.Crossings;
@@ -90,6 +92,21 @@ public final class BookingNode implements Stage {
     @Override
     public Errands errands() {
         return errands;
+    }
+
+    @Override
+    public Scheduler scheduler() {
+        return scheduler;
+    }
+
+    @Override
+    public Caller.Site site() {
+        return node;
+    }
+
+    @Override
+    public List<SimulatedClock> clocks() {
+        return List.of(node.clock());
     }
 
     @Override

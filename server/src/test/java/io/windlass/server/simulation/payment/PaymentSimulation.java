@@ -8,9 +8,9 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.server.simulation.harness.Chance;
 import io.windlass.server.simulation.harness.Drawn;
 import io.windlass.server.simulation.harness.Errands;
-import io.windlass.server.simulation.harness.NodeUnderTest;
 import io.windlass.server.simulation.harness.PageVisits;
 import io.windlass.server.simulation.harness.Scheduler;
+import io.windlass.server.simulation.harness.Stage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,26 +20,40 @@ import java.util.Set;
  * of {@link ProviderPost}. In the end nobody has paid anything twice, and the ledger has what the
  * provider has, see {@link Audit}.
  */
-final class PaymentSimulation {
+public final class PaymentSimulation {
 
     /** Later than any date that accidents have set the clock to. */
     private static final long JUMP_NANOS = 10 * 3_600 * Scheduler.SECOND;
 
     /** A payment that a hotel orders is one frame with its seller. */
-    private static final int FRAME_BYTES_MIN = 8 << 10;
+    public static final int FRAME_BYTES_MIN = 8 << 10;
 
-    private final Chance chance;
     private final Drawn drawn;
-    private final WalletFeature wallet = new WalletFeature();
-    private final PaymentFeature payments;
-    private final BookingNode booking;
+    private final Stage booking;
     private final Buyers buyers;
     private final ProviderPost post;
     private final Audit audit;
 
-    private PaymentSimulation(long seed) {
-        this.chance = new Chance(seed);
-        this.drawn = drawn(chance);
+    /** A shop and a hotel on a stage whose partitions have these {@link #features}. */
+    public PaymentSimulation(Chance chance, Drawn drawn, List<Feature<?>> features, Stage stage) {
+        this.drawn = drawn;
+        this.booking = stage;
+        WalletFeature wallet = (WalletFeature) features.get(0);
+        HotelFeature hotel = (HotelFeature) features.get(1);
+        PaymentFeature payments = (PaymentFeature) features.get(2);
+        Errands errands = stage.errands();
+        this.buyers = new Buyers(errands, chance.fork(), payments, hotel);
+        PageVisits visits = new PageVisits(stage.site(), drawn.partitions());
+        this.post = new ProviderPost(chance.fork(), stage, payments, features, visits);
+        this.audit = new Audit(errands, buyers, new Audit.Books(wallet, payments, hotel), visits);
+    }
+
+    /**
+     * The wallet, hotels and payments.
+     *
+     * @param archives whether finished rows leave memory at once
+     */
+    public static List<Feature<?>> features(Chance entropy, boolean archives) {
         PaymentSettings settings =
                 new PaymentSettings(
                         () -> "http://node",
@@ -47,20 +61,12 @@ final class PaymentSimulation {
                         Set.of(),
                         PaymentSettings.Stripe.NONE,
                         Optional.empty(),
-                        chance.fork());
-        int kept = seed % 2 == 0 ? 0 : Integer.MAX_VALUE;
-        HotelFeature hotel = new HotelFeature(settings, kept);
-        this.payments = new PaymentFeature(settings, kept);
-        List<Feature<?>> features = List.of(wallet, hotel, payments);
-        this.booking = new BookingNode(chance, drawn, features);
-        NodeUnderTest node = booking.node;
-        Errands errands = booking.errands;
-        this.buyers = new Buyers(errands, chance.fork(), payments, hotel);
-        PageVisits visits = new PageVisits(node, drawn.partitions());
-        this.post =
-                new ProviderPost(
-                        booking.scheduler, chance.fork(), node, payments, features, visits);
-        this.audit = new Audit(errands, buyers, new Audit.Books(wallet, payments, hotel), visits);
+                        entropy);
+        int kept = archives ? 0 : Integer.MAX_VALUE;
+        return List.of(
+                new WalletFeature(),
+                new HotelFeature(settings, kept),
+                new PaymentFeature(settings, kept));
     }
 
     private static Drawn drawn(Chance chance) {
@@ -73,13 +79,17 @@ final class PaymentSimulation {
 
     /** Runs a seed, and returns its failure if it has one. */
     static Optional<String> run(long seed) {
-        PaymentSimulation run = new PaymentSimulation(seed);
-        return run.booking.run(seed, run::live);
+        Chance chance = new Chance(seed);
+        Drawn drawn = drawn(chance);
+        List<Feature<?>> features = features(chance.fork(), seed % 2 == 0);
+        BookingNode node = new BookingNode(chance, drawn, features);
+        node.beginFaults();
+        return node.run(seed, new PaymentSimulation(chance, drawn, features, node)::live);
     }
 
-    private void live() {
-        booking.faults.begin();
-        booking.node.boot();
+    /** Runs the scenario, whose accidents have begun, and fails at the first violation. */
+    public void live() {
+        booking.boot();
         post.begin();
         buyers.open();
         booking.awaitCalls("the shop does not open");
@@ -90,10 +100,10 @@ final class PaymentSimulation {
         }
         booking.recover();
         // Look-ups wait for their time, which a clock that was set back would reach hours later.
-        booking.node.clock().jump(JUMP_NANOS);
+        booking.clocks().forEach(clock -> clock.jump(JUMP_NANOS));
         audit.endPayments();
         booking.awaitCalls("a payment has no end");
-        audit.compare(booking.node.clock().epochNanos());
+        audit.compare(booking.epochNanos());
         booking.awaitCalls("the ledger has not what the provider has");
         audit.end();
     }

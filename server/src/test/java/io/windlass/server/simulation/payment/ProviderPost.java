@@ -12,14 +12,12 @@ import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.query.Finding;
 import io.windlass.server.simulation.harness.Chance;
 import io.windlass.server.simulation.harness.Life;
-import io.windlass.server.simulation.harness.NodeUnderTest;
 import io.windlass.server.simulation.harness.PageVisits;
 import io.windlass.server.simulation.harness.Scheduler;
-import io.windlass.server.simulation.harness.Up;
-import java.util.HashSet;
+import io.windlass.server.simulation.harness.Stage;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -30,26 +28,33 @@ final class ProviderPost {
     private static final String NOTICES = "POST /v1/psp/sandbox/webhooks";
     private static final long LOOK_NANOS = 250 * Scheduler.MILLI;
     private static final long WAY_NANOS_MAX = 6 * Scheduler.SECOND;
+
+    /** A call whose receiver has ended gets no answer. */
+    private static final long TIMEOUT_NANOS = 30 * Scheduler.SECOND;
+
     private static final CallResult LOST = CallResult.failed("lost");
 
     private final Scheduler scheduler;
     private final Chance chance;
-    private final NodeUnderTest node;
+    private final Stage stage;
     private final PaymentFeature payments;
     private final List<Feature<?>> features;
     private final PageVisits visits;
-    private final Set<String> onTheWay = new HashSet<>();
+
+    /** The time-outs of the calls that have no result yet. */
+    private final Map<Letter, Long> onTheWay = new HashMap<>();
+
+    private record Letter(Life sender, String id) {}
 
     ProviderPost(
-            Scheduler scheduler,
             Chance chance,
-            NodeUnderTest node,
+            Stage stage,
             PaymentFeature payments,
             List<Feature<?>> features,
             PageVisits visits) {
-        this.scheduler = scheduler;
+        this.scheduler = stage.scheduler();
         this.chance = chance;
-        this.node = node;
+        this.stage = stage;
         this.payments = payments;
         this.features = features;
         this.visits = visits;
@@ -57,38 +62,37 @@ final class ProviderPost {
 
     /** Starts polling for messages. */
     void begin() {
-        node.up().filter(Up::isOpen).ifPresent(this::look);
+        for (int i = 0; i < visits.partitions(); i++) {
+            stage.site().serving(i).ifPresent(this::look);
+        }
         scheduler.after(LOOK_NANOS, this::begin);
     }
 
-    private void look(Up up) {
-        for (int i = 0; i < visits.partitions(); i++) {
-            Life life = up.life(i);
-            String place = node.boots() + " " + i + " ";
-            features.forEach(feature -> life.post(here -> send(life, here, feature, place)));
-        }
+    private void look(Life life) {
+        features.forEach(feature -> life.post(here -> send(life, here, feature)));
     }
 
-    private <S> void send(Life life, Partition here, Feature<S> feature, String place) {
+    private <S> void send(Life life, Partition here, Feature<S> feature) {
         here.ask(
                 feature,
                 (rows, now) -> {
-                    send(life, feature.read(rows, () -> built(feature, rows)), feature, place);
+                    send(life, feature.read(rows, () -> built(feature, rows)), feature);
                     return new Finding.Found<>(Answer.done(out -> {}));
                 },
                 done -> {});
     }
 
     private <S> List<Effect<S>> built(Feature<S> feature, S rows) {
-        return feature.effects(rows, node.clock().epochNanos()).stream()
+        return feature.effects(rows, stage.epochNanos()).stream()
                 .map(one -> new Effect<>(one.id(), one.call(), one.then()))
                 .toList();
     }
 
-    private <S> void send(Life life, List<Effect<S>> effects, Feature<S> feature, String place) {
+    private <S> void send(Life life, List<Effect<S>> effects, Feature<S> feature) {
         for (Effect<S> effect : effects) {
-            String id = place + feature.name() + " " + effect.id();
-            if (onTheWay.add(id)) {
+            Letter id = new Letter(life, feature.name() + " " + effect.id());
+            if (onTheWay.getOrDefault(id, 0L) <= scheduler.now()) {
+                onTheWay.put(id, scheduler.now() + TIMEOUT_NANOS);
                 carry(
                         effect.call(),
                         result -> {
@@ -125,8 +129,7 @@ final class ProviderPost {
         visits.open(
                 payments,
                 NOTICES,
-                new PageVisits.Visit(
-                        node.clock().epochNanos(), Map.of(), letter.headers(), letter.body()),
+                new PageVisits.Visit(stage.epochNanos(), Map.of(), letter.headers(), letter.body()),
                 page ->
                         then.accept(
                                 page.map(one -> CallResult.of(one.status(), JsonMembers.NONE))
