@@ -1,6 +1,5 @@
 package io.windlass.edge.locations;
 
-import com.tngtech.archunit.core.importer.Location;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.base.wire.Id128;
