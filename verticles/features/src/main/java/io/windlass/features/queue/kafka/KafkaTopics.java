@@ -14,7 +14,6 @@ import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.spi.queue.TopicCatalog;
-import io.windlass.server.settings.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
