@@ -176,7 +176,7 @@ final class ClusterMutants {
                             "a node that is not wanted deletes a replica that still votes",
                             RAFT + "Membership.java",
                             "!members.getMembers().contains(member)\n"
-                                    + "                && (has > 0 || !isWanted)",
+                                    + "                && (wasMember || !isWanted)",
                             "!isWanted"),
                     planted(
                             "a replica that moves in founds a group of its own",

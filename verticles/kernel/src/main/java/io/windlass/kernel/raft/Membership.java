@@ -168,9 +168,12 @@ final class Membership {
         RaftEndpoint member = new Member(id);
         Optional<Wanted> wanted = settings.placement().wanted();
         boolean isWanted = wanted.isEmpty() || wanted.get().nodes().contains(node(member));
+        // A founder may have been removed before it got an entry, and MicroRaft never admits one
+        // again.
+        boolean wasMember = has > 0 || report.getInitialMembers().getMembers().contains(member);
         if (wanted.isPresent()
                 && !members.getMembers().contains(member)
-                && (has > 0 || !isWanted)) {
+                && (wasMember || !isWanted)) {
             departure.announce(id, report.getTerm().getTerm(), report.getLog().getCommitIndex());
         } else if (isWanted) {
             admit(node, report, member, has);
