@@ -57,7 +57,7 @@ class ClusterSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {82, 116, 1_104, 2_147, 1_798_347_000_034L})
+    @ValueSource(longs = {82, 116, 1_104, 2_147, 1_798_347_000_034L, 1_798_348_000_333L})
     void aSeedWithMovesThatHasFoundSomethingStaysGreen(long seed) {
         assertEquals(Optional.empty(), PlacedSimulation.run(seed).failure());
     }

@@ -13,6 +13,7 @@ import io.windlass.server.simulation.harness.Life;
 import io.windlass.server.simulation.harness.Neighbours;
 import io.windlass.server.simulation.harness.NodeUnderTest;
 import io.windlass.server.simulation.harness.Scheduler;
+import io.windlass.server.simulation.harness.SimulatedClock;
 import io.windlass.server.simulation.harness.Up;
 import io.windlass.server.simulation.harness.Violation;
 import io.windlass.server.simulation.wallet.Ledger;
@@ -30,6 +31,8 @@ import java.util.Optional;
 final class Operator {
     private static final int ACTIVE_MIN = 3;
 
+    private static final int CLOCK_SECONDS = 30;
+
     private final Scheduler scheduler;
     private final Chance chance;
     private final Cluster cluster;
@@ -39,6 +42,7 @@ final class Operator {
     private final long bytesPerSecond;
     private final Map<String, Integer> settings = new HashMap<>();
     private int votersMin;
+    private int secondsOver;
     private boolean isOver;
 
     /**
@@ -91,6 +95,9 @@ final class Operator {
     /** Stops acting, except to remove the nodes that are gone for good. */
     void end() {
         isOver = true;
+        if (++secondsOver % CLOCK_SECONDS == 0) {
+            setClocks();
+        }
         for (NodeUnderTest node : cluster.nodes()) {
             if (cluster.isGone(node)) {
                 votersMin = Math.min(votersMin, ACTIVE_MIN - 1);
@@ -110,6 +117,13 @@ final class Operator {
             }
         }
         scheduler.after(Scheduler.SECOND, this::end);
+    }
+
+    /** A leader that is to leave waits for a successor whose clock is right. */
+    private void setClocks() {
+        List<SimulatedClock> clocks = cluster.nodes().stream().map(NodeUnderTest::clock).toList();
+        long latest = clocks.stream().mapToLong(SimulatedClock::epochNanos).max().orElseThrow();
+        clocks.forEach(clock -> clock.jump(latest - clock.epochNanos()));
     }
 
     /** The work that is left; empty when every replica is on its target and nowhere else. */
