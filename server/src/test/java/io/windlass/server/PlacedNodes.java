@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.vertx.core.Future;
 import io.windlass.base.client.Await;
-import io.windlass.base.client.FreePort;
+import io.windlass.base.client.PortBlock;
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.NodeConfig;
@@ -27,6 +27,10 @@ import java.util.stream.Stream;
 
 /** Real nodes named 1, 2, 3 and so on in the process of a test, connected on loopback. */
 public final class PlacedNodes implements AutoCloseable {
+    private static final int BINARY_PORTS = 100;
+    private static final int KAFKA_PORTS = 400;
+
+    private final PortBlock ports = PortBlock.take();
     private final Path directory;
     private final List<String> settings = new ArrayList<>();
     private final List<String> places = new ArrayList<>();
@@ -38,7 +42,7 @@ public final class PlacedNodes implements AutoCloseable {
     /** Begins to start {@code nodes} nodes; {@code settings} are {@code key=value}. */
     public PlacedNodes(Path directory, int nodes, String... settings) throws IOException {
         this.directory = directory;
-        this.settings.addAll(List.of("http.port=0", "binary.port=0", "log.segment.bytes=1048576"));
+        this.settings.addAll(List.of("http.port=0", "log.segment.bytes=1048576"));
         this.settings.addAll(List.of(settings));
         list(nodes);
         for (int node = 1; node <= nodes; node++) {
@@ -49,7 +53,7 @@ public final class PlacedNodes implements AutoCloseable {
     /** Lets {@code peers.nodes} have {@code nodes} nodes from the next start on. */
     public void list(int nodes) {
         while (places.size() < nodes) {
-            places.add((places.size() + 1) + "=127.0.0.1:" + FreePort.next());
+            places.add((places.size() + 1) + "=127.0.0.1:" + (ports.first() + places.size() + 1));
         }
     }
 
@@ -59,6 +63,9 @@ public final class PlacedNodes implements AutoCloseable {
         Stream.of(
                         settings,
                         List.of("node.id=" + number, "peers.nodes=" + String.join(",", places)),
+                        List.of(
+                                "binary.port=" + binaryPort(number),
+                                "queue.port=" + kafkaPort(number)),
                         List.of(further))
                 .flatMap(List::stream)
                 .forEach(setting -> all.put(setting.substring(0, setting.indexOf('=')), setting));
@@ -71,6 +78,14 @@ public final class PlacedNodes implements AutoCloseable {
                         new GroupCounts(disk));
         Node node = new Node(config, disk, Features::with, ends::add);
         running.put(number, new Running(node, node.start()));
+    }
+
+    public int binaryPort(int number) {
+        return ports.first() + BINARY_PORTS + number;
+    }
+
+    public int kafkaPort(int number) {
+        return ports.first() + KAFKA_PORTS + number;
     }
 
     /** Stops a node cleanly. */
@@ -111,6 +126,7 @@ public final class PlacedNodes implements AutoCloseable {
     @Override
     public void close() {
         Future.join(running.values().stream().map(one -> one.node().stop()).toList()).await();
+        ports.close();
         assertEquals(List.of(), ends, "a process would have ended");
     }
 }

@@ -3,6 +3,8 @@ package io.windlass.server.walls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.core.domain.JavaCall;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.windlass.edge.cluster.codec.ValueCodec;
@@ -10,17 +12,23 @@ import io.windlass.edge.cluster.relay.Origin;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.packed.RunCommand;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.spi.queue.Unpacker;
+import io.windlass.server.process.BuildInfo;
+import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -37,7 +45,13 @@ class PlainDataTest {
     private static final Set<Class<?>> NODE_PARTS =
             Set.of(Feature.class, Endpoint.class, Page.class, RespCommand.class, Unpacker.class);
 
-    private final JavaClasses code =
+    private static final Path SHAPES = Path.of("src/test/resources/golden/relayed.txt");
+    private static final Pattern OUTSIDE =
+            Pattern.compile(
+                    "java\\.(nio\\.file\\.Files|nio\\.channels\\..*|io\\.\\w*File\\w*"
+                            + "|net\\.(\\w*Socket|Inet\\w*|http\\..*)|lang\\.(Thread|Process\\w*|Runtime))");
+
+    private static final JavaClasses CODE =
             new ClassFileImporter()
                     .withImportOption(one -> !one.contains("test") && !one.contains("/perf/"))
                     .importPackages("io.windlass");
@@ -46,10 +60,74 @@ class PlainDataTest {
 
     @Test
     void lookupsSurveysAndTheirResultsArePlainData() {
-        RELAYED.forEach(type -> check(type, "the relay"));
-
+        checkAll();
         assertTrue(seen.size() > 200, seen::toString);
         assertEquals(Set.of(), wrong);
+    }
+
+    /** Nodes match records by name and components, so both are a protocol during an upgrade. */
+    @Test
+    void theRelayedRecordsOfTheListKeepTheirNamesAndComponents() throws IOException {
+        checkAll();
+        String version = BuildInfo.OWN.version();
+        boolean isRelease = !version.endsWith("-SNAPSHOT");
+        Set<String> shapes = new TreeSet<>();
+        seen.stream()
+                .filter(Class.class::isInstance)
+                .flatMap(type -> shapes((Class<?>) type))
+                .forEach(shapes::add);
+        if (Boolean.getBoolean("windlass.update")) {
+            // Before a release only the relay's own records are held.
+            Stream<String> held =
+                    shapes.stream().filter(line -> isRelease || line.startsWith("edge.node."));
+            Files.write(SHAPES, Stream.concat(Stream.of(version), held).toList());
+        }
+        List<String> listed = Files.readAllLines(SHAPES);
+        assertTrue(!isRelease || listed.get(0).equals(version), "run with -Dwindlass.update=true");
+        assertEquals(
+                List.of(),
+                listed.stream().skip(1).filter(line -> !shapes.contains(line)).toList(),
+                listed.get(0) + " relays these: keep them, and add new records");
+    }
+
+    /** A peer can have any record of this server constructed. */
+    @Test
+    void noConstructorOfARecordReachesFilesSocketsOrThreads() {
+        assertEquals(
+                List.of(),
+                CODE.stream()
+                        .filter(JavaClass::isRecord)
+                        .flatMap(type -> type.getConstructors().stream())
+                        .flatMap(constructor -> constructor.getCallsFromSelf().stream())
+                        .filter(call -> OUTSIDE.matcher(call.getTargetOwner().getName()).matches())
+                        .map(JavaCall::getDescription)
+                        .toList());
+    }
+
+    private void checkAll() {
+        RELAYED.forEach(type -> check(type, "the relay"));
+        Stream.of("Relay$Order", "Relay$Result")
+                .forEach(
+                        name ->
+                                check(
+                                        CODE.get("io.windlass.edge.node.routing." + name).reflect(),
+                                        "the relay"));
+    }
+
+    private static Stream<String> shapes(Class<?> type) {
+        String name = type.getName().replace("io.windlass.", "");
+        if (type.isEnum()) {
+            return Stream.of(type.getEnumConstants())
+                    .map(one -> name + " " + ((Enum<?>) one).name());
+        }
+        if (!type.isRecord()) {
+            return Stream.empty();
+        }
+        List<String> components =
+                Stream.of(type.getRecordComponents())
+                        .map(one -> one.getName() + " " + one.getGenericType().getTypeName())
+                        .toList();
+        return Stream.of(name + " " + Integer.toHexString(components.hashCode()));
     }
 
     private void check(Type type, String owner) {
@@ -87,8 +165,10 @@ class PlainDataTest {
         } else if (type.isInterface()
                 && type.getName().startsWith("io.windlass.")
                 && !ValueCodec.isPlain(type)) {
-            code.stream()
+            CODE.stream()
                     .filter(one -> !one.isInterface() && one.isAssignableTo(type))
+                    // No request makes a run; it travels in the channel between partitions.
+                    .filter(one -> !one.isAssignableTo(RunCommand.class))
                     .forEach(one -> check(one.reflect(), type.getName()));
         } else if (!ValueCodec.isPlain(type)) {
             wrong.add(type.getName() + " in " + owner);

@@ -3,6 +3,7 @@ package io.windlass.server.it.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.base.client.Await;
 import io.windlass.server.PlacedNodes;
 import io.windlass.server.cli.VerbRun;
@@ -230,6 +231,81 @@ class NoReplicaIT {
         }
     }
 
+    @Test
+    void theBinaryPortOfEveryNodePaysAndNamesTheLeaders() throws IOException {
+        RelayedPorts ports = new RelayedPorts(nodes);
+        List<String> payees = IntStream.range(0, 8).mapToObj(i -> "payee" + i).toList();
+        nodes.client(1).put("/v1/accounts/till", Bodies.account("external")).expect(201);
+        payees.forEach(
+                name ->
+                        nodes.client(2)
+                                .put("/v1/accounts/" + name, Bodies.account("customer"))
+                                .expect(201));
+        for (int node : NODES) {
+            ports.pay(node, "till", payees);
+            assertEquals(
+                    ports.leaders("money", node).stream().map(nodes::binaryPort).toList(),
+                    ports.movedPorts(node));
+        }
+        agreed("/v1/accounts/till").has("/posted", "-0.24");
+        payees.forEach(name -> agreed("/v1/accounts/" + name).has("/posted", "0.03"));
+    }
+
+    @Test
+    void everyNodeNamesTheSameLeadersOfATopicToKafkaClients() throws Exception {
+        RelayedPorts ports = new RelayedPorts(nodes);
+        nodes.client(1).put("/v1/topics/led", json("{'partitions':3}")).expect(201);
+        List<Integer> leaders = ports.kafkaLeaders(1, "led");
+        assertEquals(leaders, ports.kafkaLeaders(2, "led"));
+        assertEquals(leaders, ports.kafkaLeaders(3, "led"));
+        for (int i = 0; i < leaders.size(); i++) {
+            String message = json("{'messages':[{'partition':" + i + ",'value':'v'}]}");
+            String position =
+                    nodes.client(1)
+                            .post("/v1/topics/led/messages", message)
+                            .expect(200)
+                            .header("Windlass-Position");
+            String log = position.substring(0, position.indexOf(':'));
+            for (JsonNode partition : nodes.cluster(1).path("partitions")) {
+                assertEquals(
+                        partition.path("partition").asText().equals(log),
+                        partition.path("group").asText().equals("queue")
+                                && partition.path("leader").asInt() == leaders.get(i),
+                        position);
+            }
+        }
+    }
+
+    @Test
+    void everyNodeTakesASettlementFileOfSeveralParts() {
+        String head = "type,reference,amount,currency,status,created_at\n";
+        for (int node : NODES) {
+            String day = "2020-01-0" + node;
+            String file =
+                    IntStream.range(0, 5_000)
+                            .mapToObj(
+                                    i ->
+                                            "charge,unknown-to-the-node-"
+                                                    + i
+                                                    + ",1.00,USD,succeeded,"
+                                                    + day
+                                                    + "T09:00:00Z\n")
+                            .collect(Collectors.joining("", head, ""));
+            String target = "/v1/reconciliations?psp=sandbox&date=" + day;
+            Client http = nodes.client(node);
+            http.send("POST", target, "text/csv", file)
+                    .has("/lines", "5000")
+                    .has("/mismatches", "5000");
+            Got bad =
+                    http.send(
+                            "POST",
+                            target,
+                            "text/csv",
+                            file + "charge,last,many,USD,succeeded," + day + "T09:00:00Z\n");
+            assertTrue(bad.expect(400).body().contains("row 5002"), bad.body());
+        }
+    }
+
     private static Stream<String> stream(Client client, String target) throws Exception {
         return client.http()
                 .send(
@@ -320,6 +396,9 @@ class NoReplicaIT {
             Client stays = moving.client(3);
             MainFlow.LEADERBOARD.runToEnd(stays, "first");
             MainFlow.METRICS.runToEnd(stays, "first");
+            stays.put("/v1/topics/followed", "{}").expect(201);
+            Iterator<String> messages = stream(stays, "/v1/topics/followed/live").iterator();
+            await(messages, "begin");
             List<Iterator<String>> streams = new ArrayList<>();
             for (int i = 0; i < 6; i++) {
                 String user = "u" + i;
@@ -348,6 +427,9 @@ class NoReplicaIT {
                 await(streams.get(i), "after");
                 awaitHistory(stays, user);
             }
+            stays.post("/v1/topics/followed/messages", json("{'messages':[{'value':'after'}]}"))
+                    .expect(200);
+            await(messages, "after");
             MainFlow.METRICS.awaitEffect(stays, "first");
         }
     }

@@ -50,11 +50,14 @@ final class RecordShape {
         return ALL.get(type);
     }
 
-    /** Finds a record or an enum of this server, and runs no code of any other class. */
+    /** Finds a record or an enum of this server, and loads no class of a library. */
     static Class<?> named(String name) {
+        if (!name.startsWith(OWN)) {
+            throw new ValueCodec.UnknownValueException(name, null);
+        }
         try {
             Class<?> type = Class.forName(name, false, RecordShape.class.getClassLoader());
-            if (name.startsWith(OWN) && (type.isRecord() || type.isEnum())) {
+            if (type.isRecord() || type.isEnum()) {
                 return type;
             }
         } catch (ClassNotFoundException missing) {

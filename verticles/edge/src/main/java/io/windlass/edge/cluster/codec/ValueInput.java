@@ -9,11 +9,15 @@ import java.util.stream.Stream;
 
 /** Reads one value of {@link ValueCodec}. */
 final class ValueInput {
+    /** Far beyond any relayed value, and far below the stack of a loop. */
+    private static final int DEPTH_MAX = 200;
+
     final Source source;
     private final List<Class<?>> classes = new ArrayList<>();
 
     private final NodeParts parts;
     private final ReplyCodec replies;
+    private int depth;
 
     ValueInput(byte[] bytes, NodeParts parts, ReplyCodec replies) {
         this.source = new Source(bytes);
@@ -22,6 +26,15 @@ final class ValueInput {
     }
 
     Object value() {
+        if (++depth > DEPTH_MAX) {
+            throw new ValueCodec.UnknownValueException("the depth of values", null);
+        }
+        Object value = content();
+        depth--;
+        return value;
+    }
+
+    private Object content() {
         int kind = source.u8();
         if (kind > ValueCodec.PART + ValueCodec.KINDS.size()) {
             throw new ValueCodec.UnknownValueException("the kind " + kind, null);

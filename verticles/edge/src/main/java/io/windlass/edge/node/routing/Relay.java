@@ -106,6 +106,7 @@ final class Relay {
                         }
                     });
         } catch (ValueCodec.UnknownValueException ofAnotherVersion) {
+            forwarding.codecs().values().report(ofAnotherVersion);
             return Optional.empty();
         } catch (RuntimeException | Error exception) {
             InternalErrors.PEER.add(exception);

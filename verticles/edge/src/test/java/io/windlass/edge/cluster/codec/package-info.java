@@ -1,0 +1,2 @@
+/** Tests of the codecs between nodes. */
+package io.windlass.edge.cluster.codec;
