@@ -156,7 +156,7 @@ final class Node {
 
     private NodePorts ports() {
         Leaders leaders = Leaders.of(config, partitions);
-        QueueNodes nodes = QueueNodes.of(config, partitions, peers);
+        QueueNodes nodes = QueueNodes.of(config, partitions, peers, data::clusterId);
         return new NodePorts(config, vertx, features, service, leaders, nodes, registry, metrics);
     }
 

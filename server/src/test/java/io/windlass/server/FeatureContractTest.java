@@ -102,6 +102,10 @@ class FeatureContractTest {
     /** These need hundreds of batches in one partition; {@code StoredIndexTest} has them. */
     private static final Set<String> INDEXED = Set.of("IndexStored", "StoredTrimmed");
 
+    /** These need an upgrade, several logs or a fresh receipt; the tests of the queue have them. */
+    private static final Set<String> OF_QUEUE =
+            Set.of("TopicPut", "TopicsCopied", "CopiesConfirmed", "Extended", "KeysNoted");
+
     @BeforeAll
     static void currenciesAreLent() {
         LentTables.lend(new WalletFeature());
@@ -133,6 +137,7 @@ class FeatureContractTest {
                                                     || OF_ACCESS.contains(name)
                                                     || STRIPED.contains(name)
                                                     || INDEXED.contains(name)
+                                                    || OF_QUEUE.contains(name)
                                                     || HELD.contains(name));
                     assertEquals(Set.of(), missing);
                 });

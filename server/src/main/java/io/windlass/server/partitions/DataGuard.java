@@ -44,6 +44,7 @@ public final class DataGuard {
 
     private volatile boolean isRestoring;
     private volatile boolean isComplete;
+    private volatile String clusterId = "";
     private List<ReplicaStatus> lastStandings = List.of();
     private int idleLooks;
 
@@ -119,7 +120,13 @@ public final class DataGuard {
                 });
     }
 
+    /** The id of the cluster, also of a single node; empty until it has data. */
+    public String clusterId() {
+        return peers.map(PeerNetwork::ownData).orElse(clusterId);
+    }
+
     private void tell(String id) {
+        clusterId = id;
         peers.filter(network -> network.ownData().isEmpty())
                 .ifPresent(network -> network.hasData(id));
     }

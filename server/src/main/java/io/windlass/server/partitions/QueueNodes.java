@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Advertises the cluster's nodes to Kafka clients, so that they can fail over.
@@ -25,22 +26,33 @@ import java.util.function.Predicate;
  * @param self the name of this node
  * @param addresses finds each node's Kafka protocol address, by name; none on a standalone node
  * @param isReachable whether another node is connected
+ * @param cluster gives the id of the cluster
  */
 public record QueueNodes(
         NodePartitions partitions,
         PartitionGroup group,
         String self,
         Function<Placement, Map<String, Address>> addresses,
-        Predicate<String> isReachable)
+        Predicate<String> isReachable,
+        Supplier<String> cluster)
         implements WireNodes {
     public static QueueNodes of(
-            NodeConfig config, NodePartitions partitions, Optional<PeerNetwork> peers) {
+            NodeConfig config,
+            NodePartitions partitions,
+            Optional<PeerNetwork> peers,
+            Supplier<String> cluster) {
         return new QueueNodes(
                 partitions,
                 config.groups().of(GroupKind.QUEUE),
                 config.peers().node(),
                 placement -> addresses(config, placement),
-                name -> peers.map(others -> others.isReachable(name)).orElse(false));
+                name -> peers.map(others -> others.isReachable(name)).orElse(false),
+                cluster);
+    }
+
+    @Override
+    public String clusterId() {
+        return cluster.get();
     }
 
     @Override
@@ -74,7 +86,7 @@ public record QueueNodes(
                             numbers(replicas, ids),
                             numbers(replicas.stream().filter(byName::containsKey).toList(), ids)));
         }
-        return Optional.of(new Reachable(all, logs));
+        return Optional.of(new Reachable(here, all, logs));
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -39,6 +40,7 @@ import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.MemoryRecords;
 import org.apache.kafka.common.record.SimpleRecord;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -49,7 +51,7 @@ import org.apache.kafka.common.requests.RequestUtils;
  * One request of each kind that the Kafka port serves after a login, for the topic and the group
  * {@code k-1}.
  */
-final class KafkaRequests {
+public final class KafkaRequests {
     private static final String NAME = "k-1";
     private static final Set<ApiKeys> BEFORE_LOGIN =
             Set.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
@@ -91,6 +93,7 @@ final class KafkaRequests {
         all.addAll(ofTopics());
         all.addAll(ofReaders());
         all.addAll(ofGroups());
+        all.addAll(KafkaAdminRequests.all());
         return all;
     }
 
@@ -174,7 +177,7 @@ final class KafkaRequests {
                 needing("read", fetch, 11),
                 needing("read", offsets, 5),
                 needing("read", epochs, 3),
-                needing("read", configs, 2));
+                new Example(configs, 2, List.of("read", "write", "operate")));
     }
 
     private static List<Example> ofGroups() {
@@ -200,8 +203,24 @@ final class KafkaRequests {
                 needing("operate", new DeleteGroupsRequestData().setGroupsNames(List.of(NAME)), 1));
     }
 
-    private static Example needing(String action, ApiMessage data, int version) {
+    static Example needing(String action, ApiMessage data, int version) {
         return new Example(data, version, List.of(action));
+    }
+
+    /**
+     * The errors in the answer to the example of a kind; empty if that version cannot express it.
+     */
+    public static Set<Errors> errors(Socket socket, ApiKeys key, int version) throws IOException {
+        for (Example example : all()) {
+            if (example.data.apiKey() == key.id) {
+                try {
+                    return send(socket, example.data, version).errorCounts().keySet();
+                } catch (UnsupportedVersionException unsendable) {
+                    return Set.of();
+                }
+            }
+        }
+        return Set.of();
     }
 
     /** The kinds of request that the node offers for after a login. */

@@ -1,8 +1,10 @@
 package io.windlass.server.it.queue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.server.it.access.KafkaRequests;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import java.io.DataInputStream;
@@ -18,11 +20,13 @@ import java.util.List;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,9 +46,15 @@ class KafkaWireIT {
                 Line line = new Line(port)) {
             for (ApiVersion api : versions(line)) {
                 ApiKeys key = ApiKeys.forId(api.apiKey());
+                server.client().put("/v1/topics/k-1", "{}");
                 int first = key == ApiKeys.PRODUCE ? 3 : api.minVersion();
                 for (int version = first; version <= api.maxVersion(); version++) {
                     assertTrue(line.call(key, version).hasRemaining(), key + " " + version);
+
+                    assertFalse(
+                            KafkaRequests.errors(line.socket, key, version)
+                                    .contains(Errors.UNKNOWN_SERVER_ERROR),
+                            key + " " + version);
                 }
             }
             for (int i = 0; i < GREEDY_CLIENTS; i++) {
@@ -104,6 +114,12 @@ class KafkaWireIT {
             ApiMessage request = ApiMessageType.fromApiKey(key.id).newRequest();
             if (request instanceof ProduceRequestData produce) {
                 produce.setAcks((short) -1);
+            }
+            if (request instanceof DescribeAclsRequestData acls) {
+                // Kafka's parser refuses the filter 0; 1 matches all.
+                acls.setResourceTypeFilter((byte) 1)
+                        .setOperation((byte) 1)
+                        .setPermissionType((byte) 1);
             }
             number++;
             RequestHeaderData head =

@@ -11,6 +11,7 @@ import io.windlass.kernel.partition.Service;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -38,14 +39,14 @@ record CallDesk(Map<Integer, EndpointCall<?>> calls, int bodyBytesMax) {
     }
 
     /** Serves a call; {@code onReply} is called exactly once, now or later. */
-    void serve(Caller caller, Call call, Consumer<CallReply> onReply) {
+    void serve(Caller caller, Call call, BooleanSupplier hasLeft, Consumer<CallReply> onReply) {
         EndpointCall<?> endpoint = calls.get(call.endpoint());
         if (endpoint == null) {
             onReply.accept(
                     CallAnswers.of(
                             Problem.of(ProblemKind.NOT_FOUND, "no endpoint has this number")));
         } else {
-            new CallExchange(onReply).serve(endpoint, caller, call.body(), bodyBytesMax);
+            new CallExchange(onReply, hasLeft).serve(endpoint, caller, call.body(), bodyBytesMax);
         }
     }
 }

@@ -5,17 +5,22 @@ import io.netty.buffer.ByteBufUtil;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.listener.OneAnswer;
+import io.windlass.edge.request.Abandonable;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** One call and its answer. Used on one event loop. */
 final class CallExchange {
     private final OneAnswer<CallReply> answer;
 
-    CallExchange(Consumer<CallReply> onReply) {
+    private final BooleanSupplier hasLeft;
+
+    CallExchange(Consumer<CallReply> onReply, BooleanSupplier hasLeft) {
+        this.hasLeft = hasLeft;
         this.answer =
                 new OneAnswer<>(
                         InternalErrors.BINARY, () -> CallAnswers.of(Problem.FAILED), onReply);
@@ -36,7 +41,7 @@ final class CallExchange {
         byte[] object = ByteBufUtil.getBytes(body);
         return endpoint.serve(
                 caller,
-                endpoint.reader().readAll(caller.principal(), object),
+                Abandonable.watched(endpoint.reader().readAll(caller.principal(), object), hasLeft),
                 reply -> answer.attempt(() -> answer.accept(CallAnswers.of(reply))));
     }
 

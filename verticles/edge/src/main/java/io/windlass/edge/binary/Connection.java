@@ -69,6 +69,11 @@ final class Connection implements Session.Line, ClientPort.Client {
     }
 
     @Override
+    public boolean hasEnded() {
+        return hasEnded;
+    }
+
+    @Override
     public void closed() {
         hasEnded = true;
         isClosed = true;

@@ -43,6 +43,9 @@ final class Session implements FrameSplitter.Receiver {
         /** Sends an ERROR frame and closes the connection. */
         void end(Breach why);
 
+        /** Whether nothing more is sent. */
+        boolean hasEnded();
+
         /** The address of the client. */
         String address();
 
@@ -229,7 +232,8 @@ final class Session implements FrameSplitter.Receiver {
         Optional<Breach> breach = take(1);
         if (breach.isEmpty()) {
             Pending pending = pending(header, 1);
-            desks.calls().serve(caller, call.get(), reply -> answer(reply, pending));
+            desks.calls()
+                    .serve(caller, call.get(), line::hasEnded, reply -> answer(reply, pending));
         }
         return breach;
     }

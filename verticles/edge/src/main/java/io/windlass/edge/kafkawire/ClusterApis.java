@@ -8,8 +8,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
-import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -23,7 +24,6 @@ import org.apache.kafka.common.protocol.Errors;
  * node.
  */
 final class ClusterApis<S> {
-    private static final String CLUSTER = "windlass";
 
     private final Desk<S> desk;
     private final WireNodes nodes;
@@ -35,9 +35,9 @@ final class ClusterApis<S> {
 
     List<WireApi> all() {
         return List.of(
-                WireApi.of(ApiKeys.METADATA, 0, 9, Scope.READ, this::metadata),
-                WireApi.of(ApiKeys.FIND_COORDINATOR, 0, 3, Scope.READ, this::coordinator),
-                WireApi.of(ApiKeys.DESCRIBE_CLUSTER, 0, 0, Scope.READ, this::cluster));
+                WireApi.of(ApiKeys.METADATA, 0, 12, Scope.READ, this::metadata),
+                WireApi.of(ApiKeys.FIND_COORDINATOR, 0, 4, Scope.READ, this::coordinator),
+                WireApi.of(ApiKeys.DESCRIBE_CLUSTER, 0, 1, Scope.READ, this::cluster));
     }
 
     private WireNodes.Reachable nodes(WireCall call) {
@@ -47,6 +47,10 @@ final class ClusterApis<S> {
     private void metadata(WireCall call) {
         MetadataRequestData asked = call.data(MetadataRequestData.class);
         boolean isAll = asked.topics() == null || (call.version() == 0 && asked.topics().isEmpty());
+        if (!isAll && asked.topics().stream().anyMatch(ClusterApis::isById)) {
+            findById(call, asked.topics());
+            return;
+        }
         List<String> names =
                 isAll
                         ? List.of()
@@ -59,6 +63,43 @@ final class ClusterApis<S> {
             return;
         }
         find(call, names, asked.allowAutoTopicCreation());
+    }
+
+    private static boolean isById(MetadataRequestData.MetadataRequestTopic topic) {
+        return topic.name() == null
+                || (topic.name().isEmpty() && !topic.topicId().equals(Uuid.ZERO_UUID));
+    }
+
+    /** As in Kafka, a request with ids has no names. */
+    private void findById(WireCall call, List<MetadataRequestData.MetadataRequestTopic> asked) {
+        Told<TopicCatalog.TopicState> found = new Told<>();
+        Runnable answer =
+                () -> {
+                    Set<Uuid> ids =
+                            asked.stream()
+                                    .map(one -> one.topicId())
+                                    .collect(Collectors.toCollection(LinkedHashSet::new));
+                    List<TopicCatalog.TopicState> shown = new ArrayList<>();
+                    for (TopicCatalog.TopicState topic : found.all()) {
+                        if (WireAccess.maySee(call.principal(), topic.name())
+                                && ids.remove(TopicApis.id(topic))) {
+                            shown.add(topic);
+                        }
+                    }
+                    MetadataResponseData data = metadata(call, shown, Set.of());
+                    for (Uuid id : ids) {
+                        data.topics()
+                                .add(
+                                        new MetadataResponseTopic()
+                                                .setName(call.version() >= 12 ? null : "")
+                                                .setTopicId(id)
+                                                .setErrorCode(Errors.UNKNOWN_TOPIC_ID.code()));
+                    }
+                    call.answer(data);
+                };
+        desk.run(
+                desk.broker().topics(call.tenant(), List.of(), found),
+                reply -> call.ifAccepted(reply, answer));
     }
 
     private void find(WireCall call, List<String> names, boolean makes) {
@@ -141,7 +182,7 @@ final class ClusterApis<S> {
         }
         return new MetadataResponseData()
                 .setBrokers(brokers)
-                .setClusterId(CLUSTER)
+                .setClusterId(nodes.clusterId())
                 .setControllerId(there.controller().number())
                 .setTopics(topics);
     }
@@ -164,17 +205,36 @@ final class ClusterApis<S> {
                             .setReplicaNodes(log.replicas())
                             .setIsrNodes(log.live()));
         }
-        return new MetadataResponseTopic().setName(topic.name()).setPartitions(partitions);
+        return new MetadataResponseTopic()
+                .setName(topic.name())
+                .setTopicId(TopicApis.id(topic))
+                .setPartitions(partitions);
     }
 
+    /** A group and a transactional id of the same name have the same coordinator. */
     private void coordinator(WireCall call) {
-        String group = call.data(FindCoordinatorRequestData.class).key();
-        WireNodes.Node leader = nodes(call).log(desk.broker().route(call.tenant(), group)).leader();
+        WireNodes.Reachable there = nodes(call);
+        List<FindCoordinatorResponseData.Coordinator> all =
+                RequestNames.groups(call)
+                        .map(
+                                key -> {
+                                    WireNodes.Node leader =
+                                            there.log(desk.broker().route(call.tenant(), key))
+                                                    .leader();
+                                    return new FindCoordinatorResponseData.Coordinator()
+                                            .setKey(key)
+                                            .setNodeId(leader.number())
+                                            .setHost(leader.address().host())
+                                            .setPort(leader.address().port());
+                                })
+                        .toList();
+        FindCoordinatorResponseData answer = new FindCoordinatorResponseData();
         call.answer(
-                new FindCoordinatorResponseData()
-                        .setNodeId(leader.number())
-                        .setHost(leader.address().host())
-                        .setPort(leader.address().port()));
+                call.version() >= 4
+                        ? answer.setCoordinators(all)
+                        : answer.setNodeId(all.get(0).nodeId())
+                                .setHost(all.get(0).host())
+                                .setPort(all.get(0).port()));
     }
 
     private void cluster(WireCall call) {
@@ -191,7 +251,7 @@ final class ClusterApis<S> {
                                                 .setPort(node.address().port())));
         call.answer(
                 new DescribeClusterResponseData()
-                        .setClusterId(CLUSTER)
+                        .setClusterId(nodes.clusterId())
                         .setControllerId(there.controller().number())
                         .setBrokers(brokers));
     }

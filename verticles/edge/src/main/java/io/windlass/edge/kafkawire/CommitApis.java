@@ -2,21 +2,26 @@ package io.windlass.edge.kafkawire;
 
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.ReaderGroups;
 import io.windlass.kernel.spi.queue.ReaderGroups.Committed;
 import io.windlass.kernel.spi.queue.ReaderGroups.GroupId;
 import io.windlass.kernel.spi.queue.ReaderGroups.MemberId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Serves the requests that commit and fetch the offsets of consumer groups. */
+/** Serves the requests that commit, fetch and delete the offsets of consumer groups. */
 final class CommitApis<S> {
     private final Desk<S> desk;
 
@@ -26,8 +31,9 @@ final class CommitApis<S> {
 
     List<WireApi> all() {
         return List.of(
-                WireApi.of(ApiKeys.OFFSET_COMMIT, 2, 8, Scope.READ, this::commit),
-                WireApi.of(ApiKeys.OFFSET_FETCH, 1, 7, Scope.READ, this::fetch));
+                WireApi.of(ApiKeys.OFFSET_COMMIT, 0, 8, Scope.READ, this::commit),
+                WireApi.of(ApiKeys.OFFSET_DELETE, 0, 0, Scope.OPERATE, this::delete),
+                WireApi.of(ApiKeys.OFFSET_FETCH, 0, 7, Scope.READ, this::fetch));
     }
 
     private void commit(WireCall call) {
@@ -41,39 +47,97 @@ final class CommitApis<S> {
                 offsets.add(
                         new Committed(
                                 new Broker.NamedPartition(topic.name(), part.partitionIndex()),
-                                Math.max(0, part.committedOffset()),
+                                part.committedOffset(),
                                 note));
             }
         }
+        Told<ReaderGroups.Refusal> refused = new Told<>();
         desk.run(
-                desk.broker().commit(member, offsets),
+                desk.broker().commit(member, offsets, refused),
                 reply -> {
                     Errors error = WireErrors.ofGroup(reply.answer());
                     // Clients expect this error when a non-member commits to a group with members.
                     Errors known =
                             error == Errors.NON_EMPTY_GROUP ? Errors.UNKNOWN_MEMBER_ID : error;
-                    call.attempt(() -> call.answer(committed(asked, known)));
+                    call.attempt(() -> call.answer(committed(asked, errors(refused, known))));
                 });
     }
 
-    private static OffsetCommitResponseData committed(OffsetCommitRequestData asked, Errors error) {
-        return new OffsetCommitResponseData()
-                .setTopics(asked.topics().stream().map(topic -> committed(topic, error)).toList());
+    /** The error of each partition: its own, or else that of the request. */
+    private static Function<Broker.NamedPartition, Short> errors(
+            Told<ReaderGroups.Refusal> refused, Errors otherwise) {
+        Map<Broker.NamedPartition, Errors> errors = new HashMap<>();
+        refused.all().forEach(one -> errors.put(one.lane(), WireErrors.of(one.code())));
+        return lane -> errors.getOrDefault(lane, otherwise).code();
     }
 
-    private static OffsetCommitResponseData.OffsetCommitResponseTopic committed(
-            OffsetCommitRequestData.OffsetCommitRequestTopic topic, Errors error) {
-        return new OffsetCommitResponseData.OffsetCommitResponseTopic()
-                .setName(topic.name())
-                .setPartitions(
-                        topic.partitions().stream()
-                                .map(
-                                        part ->
-                                                new OffsetCommitResponseData
-                                                                .OffsetCommitResponsePartition()
-                                                        .setPartitionIndex(part.partitionIndex())
-                                                        .setErrorCode(error.code()))
-                                .toList());
+    private static OffsetCommitResponseData committed(
+            OffsetCommitRequestData asked, Function<Broker.NamedPartition, Short> errors) {
+        var data = new OffsetCommitResponseData();
+        for (var topic : asked.topics()) {
+            var result =
+                    new OffsetCommitResponseData.OffsetCommitResponseTopic().setName(topic.name());
+            for (var part : topic.partitions()) {
+                short error =
+                        errors.apply(
+                                new Broker.NamedPartition(topic.name(), part.partitionIndex()));
+                result.partitions()
+                        .add(
+                                new OffsetCommitResponseData.OffsetCommitResponsePartition()
+                                        .setPartitionIndex(part.partitionIndex())
+                                        .setErrorCode(error));
+            }
+            data.topics().add(result);
+        }
+        return data;
+    }
+
+    private void delete(WireCall call) {
+        var asked = call.data(OffsetDeleteRequestData.class);
+        GroupId group = new GroupId(call.tenant(), GroupApis.name(asked.groupId()));
+        List<Broker.NamedPartition> lanes = new ArrayList<>();
+        for (var topic : asked.topics()) {
+            topic.partitions()
+                    .forEach(
+                            part ->
+                                    lanes.add(
+                                            new Broker.NamedPartition(
+                                                    topic.name(), part.partitionIndex())));
+        }
+        Told<ReaderGroups.Refusal> refused = new Told<>();
+        desk.run(
+                desk.broker().forget(group, lanes, refused),
+                reply -> {
+                    Errors error = WireErrors.ofGroup(reply.answer());
+                    call.record(
+                            group.group(),
+                            reply,
+                            () ->
+                                    call.answer(
+                                            deleted(asked, errors(refused, error))
+                                                    .setErrorCode(error.code())));
+                });
+    }
+
+    private static OffsetDeleteResponseData deleted(
+            OffsetDeleteRequestData asked, Function<Broker.NamedPartition, Short> errors) {
+        var data = new OffsetDeleteResponseData();
+        for (var topic : asked.topics()) {
+            var result =
+                    new OffsetDeleteResponseData.OffsetDeleteResponseTopic().setName(topic.name());
+            for (var part : topic.partitions()) {
+                short error =
+                        errors.apply(
+                                new Broker.NamedPartition(topic.name(), part.partitionIndex()));
+                result.partitions()
+                        .add(
+                                new OffsetDeleteResponseData.OffsetDeleteResponsePartition()
+                                        .setPartitionIndex(part.partitionIndex())
+                                        .setErrorCode(error));
+            }
+            data.topics().add(result);
+        }
+        return data;
     }
 
     private void fetch(WireCall call) {

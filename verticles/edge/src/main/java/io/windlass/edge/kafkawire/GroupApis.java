@@ -11,6 +11,7 @@ import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
+import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -18,6 +19,9 @@ import org.apache.kafka.common.protocol.Errors;
 /** Serves the requests that inspect and delete consumer groups. */
 final class GroupApis<S> {
     private static final int NAME_BYTES_MAX = 256;
+
+    /** The group protocol from before Kafka 4. */
+    private static final String TYPE = "classic";
 
     private final Desk<S> desk;
 
@@ -28,7 +32,7 @@ final class GroupApis<S> {
     List<WireApi> all() {
         return List.of(
                 WireApi.of(ApiKeys.DESCRIBE_GROUPS, 0, 5, Scope.READ, this::describe),
-                WireApi.of(ApiKeys.LIST_GROUPS, 0, 4, Scope.READ, this::list),
+                WireApi.of(ApiKeys.LIST_GROUPS, 0, 5, Scope.READ, this::list),
                 WireApi.of(ApiKeys.DELETE_GROUPS, 0, 2, Scope.OPERATE, this::delete));
     }
 
@@ -92,6 +96,7 @@ final class GroupApis<S> {
             ReaderGroups.MemberState member) {
         return new DescribeGroupsResponseData.DescribedGroupMember()
                 .setMemberId(member.id())
+                .setGroupInstanceId(ReaderGroups.instance(member.id()).orElse(null))
                 .setClientId(member.client())
                 .setMemberMetadata(MemberApis.bytes(member.metadata()))
                 .setMemberAssignment(MemberApis.bytes(member.assignment()));
@@ -114,15 +119,25 @@ final class GroupApis<S> {
 
     private static List<ListGroupsResponseData.ListedGroup> listed(
             WireCall call, List<GroupState> groups) {
+        var asked = call.data(ListGroupsRequestData.class);
         return groups.stream()
+                .filter(
+                        group ->
+                                allows(asked.statesFilter(), group.phase())
+                                        && allows(asked.typesFilter(), TYPE))
                 .filter(group -> call.principal().may(WireAccess.QUEUE, Scope.READ, group.name()))
                 .map(GroupApis::listed)
                 .toList();
     }
 
+    private static boolean allows(List<String> filter, String value) {
+        return filter.isEmpty() || filter.stream().anyMatch(value::equalsIgnoreCase);
+    }
+
     private static ListGroupsResponseData.ListedGroup listed(GroupState group) {
         return new ListGroupsResponseData.ListedGroup()
                 .setGroupId(group.name())
+                .setGroupType(TYPE)
                 .setProtocolType(group.type())
                 .setGroupState(group.phase());
     }

@@ -7,6 +7,7 @@ import io.windlass.kernel.spi.queue.ReaderGroups.GroupState;
 import io.windlass.kernel.spi.queue.ReaderGroups.MemberId;
 import io.windlass.kernel.spi.queue.ReaderGroups.MemberState;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -14,19 +15,20 @@ import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
-import org.apache.kafka.common.message.LeaveGroupRequestData;
-import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Serves group membership: joining, sharing out partitions, and leaving. */
+/** Serves group membership: joining, sharing out partitions, and heartbeats. */
 final class MemberApis<S> {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int SESSION_MILLIS_MAX = 1_800_000;
     private static final int REBALANCE_MILLIS_MAX = 3_600_000;
     private static final int CLIENT_CHARS_MAX = 64;
+
+    /** Leaves room for the rest of a member id. */
+    private static final int INSTANCE_BYTES_MAX = 200;
 
     private final Desk<S> desk;
 
@@ -36,10 +38,11 @@ final class MemberApis<S> {
 
     List<WireApi> all() {
         return List.of(
-                WireApi.of(ApiKeys.JOIN_GROUP, 2, 9, Scope.READ, this::join),
+                WireApi.of(ApiKeys.JOIN_GROUP, 0, 9, Scope.READ, this::join),
                 WireApi.of(ApiKeys.SYNC_GROUP, 0, 5, Scope.READ, this::sync),
                 WireApi.of(ApiKeys.HEARTBEAT, 0, 4, Scope.READ, this::beat),
-                WireApi.of(ApiKeys.LEAVE_GROUP, 0, 5, Scope.READ, this::leave));
+                WireApi.of(
+                        ApiKeys.LEAVE_GROUP, 0, 5, Scope.READ, new MemberLeaving<>(desk)::leave));
     }
 
     private void join(WireCall call) {
@@ -47,10 +50,11 @@ final class MemberApis<S> {
         String client = call.client();
         String named = client.substring(0, Math.min(CLIENT_CHARS_MAX, client.length()));
         boolean isNew = asked.memberId().isEmpty();
-        String id = isNew ? named + "-" + UUID.randomUUID() : asked.memberId();
+        String id = isNew ? newId(named, asked.groupInstanceId()) : asked.memberId();
         GroupId group = new GroupId(call.tenant(), GroupApis.name(asked.groupId()));
         MemberId member = new MemberId(group, id, -1);
-        int rebalance = Math.min(asked.rebalanceTimeoutMs(), REBALANCE_MILLIS_MAX);
+        int wanted = call.version() == 0 ? asked.sessionTimeoutMs() : asked.rebalanceTimeoutMs();
+        int rebalance = Math.min(wanted, REBALANCE_MILLIS_MAX);
         ReaderGroups.Joining joining =
                 new ReaderGroups.Joining(
                         member,
@@ -82,6 +86,17 @@ final class MemberApis<S> {
                                 }));
     }
 
+    private static String newId(String client, String instance) {
+        String uuid = UUID.randomUUID().toString();
+        if (instance == null) {
+            return client + "-" + uuid;
+        }
+        if (instance.getBytes(StandardCharsets.UTF_8).length > INSTANCE_BYTES_MAX) {
+            throw Errors.INVALID_REQUEST.exception();
+        }
+        return ReaderGroups.staticId(instance, uuid);
+    }
+
     private static void refuse(WireCall call, String member, Errors error) {
         call.answer(
                 new JoinGroupResponseData()
@@ -111,24 +126,31 @@ final class MemberApis<S> {
     }
 
     private static JoinGroupResponseData joined(WireCall call, MemberId member, GroupState group) {
+        // A static leader that has taken its old place must not assign. Older versions cannot be
+        // told so,
+        // and hear of another leader instead.
+        boolean isBack = group.leader().equals(member.id()) && group.phase().equals("Stable");
+        String leader = isBack && call.version() < 9 ? "former-" + group.leader() : group.leader();
         List<JoinGroupResponseData.JoinGroupResponseMember> members =
-                group.leader().equals(member.id())
-                        ? group.members().stream()
-                                .map(
-                                        one ->
-                                                new JoinGroupResponseData.JoinGroupResponseMember()
-                                                        .setMemberId(one.id())
-                                                        .setMetadata(bytes(one.metadata())))
-                                .toList()
+                leader.equals(member.id())
+                        ? group.members().stream().map(MemberApis::shown).toList()
                         : List.of();
         JoinGroupResponseData answer =
                 new JoinGroupResponseData()
                         .setGenerationId(group.generation())
                         .setProtocolName(group.protocol())
-                        .setLeader(group.leader())
+                        .setLeader(leader)
+                        .setSkipAssignment(isBack && call.version() >= 9)
                         .setMemberId(member.id())
                         .setMembers(members);
         return call.version() >= 7 ? answer.setProtocolType(group.type()) : answer;
+    }
+
+    private static JoinGroupResponseData.JoinGroupResponseMember shown(MemberState member) {
+        return new JoinGroupResponseData.JoinGroupResponseMember()
+                .setMemberId(member.id())
+                .setGroupInstanceId(ReaderGroups.instance(member.id()).orElse(null))
+                .setMetadata(bytes(member.metadata()));
     }
 
     /** The bytes that are left in a buffer. */
@@ -211,40 +233,5 @@ final class MemberApis<S> {
                     call.attempt(
                             () -> call.answer(new HeartbeatResponseData().setErrorCode(error)));
                 });
-    }
-
-    private void leave(WireCall call) {
-        LeaveGroupRequestData asked = call.data(LeaveGroupRequestData.class);
-        GroupId group = new GroupId(call.tenant(), GroupApis.name(asked.groupId()));
-        boolean isOne = call.version() < 3;
-        List<String> members =
-                isOne
-                        ? List.of(asked.memberId())
-                        : asked.members().stream()
-                                .map(LeaveGroupRequestData.MemberIdentity::memberId)
-                                .toList();
-        desk.submit(
-                desk.broker().leave(group, members),
-                reply -> {
-                    short error = WireErrors.ofGroup(reply.answer()).code();
-                    LeaveGroupResponseData answer = new LeaveGroupResponseData();
-                    call.attempt(
-                            () ->
-                                    call.answer(
-                                            isOne
-                                                    ? answer.setErrorCode(error)
-                                                    : answer.setMembers(left(members, error))));
-                });
-    }
-
-    private static List<LeaveGroupResponseData.MemberResponse> left(
-            List<String> members, short error) {
-        return members.stream()
-                .map(
-                        one ->
-                                new LeaveGroupResponseData.MemberResponse()
-                                        .setMemberId(one)
-                                        .setErrorCode(error))
-                .toList();
     }
 }

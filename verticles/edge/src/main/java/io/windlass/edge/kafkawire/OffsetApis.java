@@ -30,35 +30,33 @@ final class OffsetApis<S> {
 
     List<WireApi> all() {
         return List.of(
-                WireApi.of(ApiKeys.LIST_OFFSETS, 1, 6, Scope.READ, this::list),
-                WireApi.of(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4, Scope.READ, this::ends),
+                WireApi.of(ApiKeys.LIST_OFFSETS, 0, 7, Scope.READ, this::list),
+                WireApi.of(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 0, 4, Scope.READ, this::ends),
                 WireApi.of(ApiKeys.INIT_PRODUCER_ID, 0, 4, Scope.WRITE, this::producer));
     }
 
     private void list(WireCall call) {
         ListOffsetsRequestData asked = call.data(ListOffsetsRequestData.class);
         List<Broker.TimedOffset> wanted = new ArrayList<>();
-        asked.topics()
-                .forEach(
-                        topic ->
-                                topic.partitions()
-                                        .forEach(
-                                                part ->
-                                                        wanted.add(
-                                                                wanted(
-                                                                        topic.name(),
-                                                                        part.partitionIndex(),
-                                                                        part.timestamp()))));
+        boolean isOldest = call.version() == 0;
+        for (var topic : asked.topics()) {
+            for (var part : topic.partitions()) {
+                wanted.add(wanted(topic.name(), part.partitionIndex(), part.timestamp()));
+                if (isOldest) {
+                    wanted.add(wanted(topic.name(), part.partitionIndex(), Broker.LATEST));
+                }
+            }
+        }
         find(
                 call,
                 wanted,
-                found ->
-                        call.answer(
-                                new ListOffsetsResponseData()
-                                        .setTopics(
-                                                asked.topics().stream()
-                                                        .map(topic -> listed(topic, found))
-                                                        .toList())));
+                found -> {
+                    var topics =
+                            asked.topics().stream()
+                                    .map(topic -> listed(topic, found, isOldest))
+                                    .toList();
+                    call.answer(new ListOffsetsResponseData().setTopics(topics));
+                });
     }
 
     private static Broker.TimedOffset wanted(String topic, int partition, long time) {
@@ -77,13 +75,31 @@ final class OffsetApis<S> {
     }
 
     private static ListOffsetsTopicResponse listed(
-            ListOffsetsRequestData.ListOffsetsTopic topic, Iterator<Broker.TimedOffset> found) {
-        return new ListOffsetsTopicResponse()
-                .setName(topic.name())
-                .setPartitions(
-                        topic.partitions().stream()
-                                .map(part -> listed(part.partitionIndex(), found.next()))
-                                .toList());
+            ListOffsetsRequestData.ListOffsetsTopic topic,
+            Iterator<Broker.TimedOffset> found,
+            boolean isOldest) {
+        var result = new ListOffsetsTopicResponse().setName(topic.name());
+        for (var part : topic.partitions()) {
+            int partition = part.partitionIndex();
+            result.partitions()
+                    .add(
+                            isOldest
+                                    ? inVersion0(partition, found.next(), found.next())
+                                    : listed(partition, found.next()));
+        }
+        return result;
+    }
+
+    /**
+     * Version 0 has a list of offsets, with the end of the partition if no message is late enough.
+     */
+    private static ListOffsetsPartitionResponse inVersion0(
+            int partition, Broker.TimedOffset found, Broker.TimedOffset end) {
+        long offset = found.offset() < 0 ? end.offset() : found.offset();
+        return new ListOffsetsPartitionResponse()
+                .setPartitionIndex(partition)
+                .setErrorCode(WireErrors.of(found.trouble()).code())
+                .setOldStyleOffsets(offset < 0 ? List.of() : List.of(offset));
     }
 
     private static ListOffsetsPartitionResponse listed(int partition, Broker.TimedOffset found) {

@@ -2,6 +2,7 @@ package io.windlass.edge.kafkawire;
 
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -10,6 +11,7 @@ import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
@@ -34,6 +36,12 @@ final class RequestNames {
             case OFFSET_COMMIT ->
                     call.data(OffsetCommitRequestData.class).topics().stream()
                             .map(one -> one.name());
+            case OFFSET_DELETE ->
+                    call.data(OffsetDeleteRequestData.class).topics().stream()
+                            .map(one -> one.name());
+            case DELETE_RECORDS ->
+                    call.data(DeleteRecordsRequestData.class).topics().stream()
+                            .map(one -> one.name());
             default -> Stream.empty();
         };
     }
@@ -46,7 +54,11 @@ final class RequestNames {
             case LEAVE_GROUP -> Stream.of(call.data(LeaveGroupRequestData.class).groupId());
             case OFFSET_COMMIT -> Stream.of(call.data(OffsetCommitRequestData.class).groupId());
             case OFFSET_FETCH -> Stream.of(call.data(OffsetFetchRequestData.class).groupId());
-            case FIND_COORDINATOR -> Stream.of(call.data(FindCoordinatorRequestData.class).key());
+            case OFFSET_DELETE -> Stream.of(call.data(OffsetDeleteRequestData.class).groupId());
+            case FIND_COORDINATOR ->
+                    call.version() >= 4
+                            ? call.data(FindCoordinatorRequestData.class).coordinatorKeys().stream()
+                            : Stream.of(call.data(FindCoordinatorRequestData.class).key());
             case DESCRIBE_GROUPS -> call.data(DescribeGroupsRequestData.class).groups().stream();
             case DELETE_GROUPS -> call.data(DeleteGroupsRequestData.class).groupsNames().stream();
             default -> Stream.empty();

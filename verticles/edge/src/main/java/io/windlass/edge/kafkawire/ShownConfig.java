@@ -54,11 +54,7 @@ record ShownConfig(TopicCatalog.Setting setting, Optional<String> value, boolean
                                                         one.type(),
                                                         one.about())),
                         Stream.of(
-                                fixed(
-                                        "broker.id",
-                                        broker,
-                                        "INT",
-                                        "The place of the node's name among those of all nodes."),
+                                fixed("broker.id", broker, "INT", "The number of the node."),
                                 fixed(
                                         "num.partitions",
                                         1,

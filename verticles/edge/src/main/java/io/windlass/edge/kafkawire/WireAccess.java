@@ -5,8 +5,10 @@ import io.windlass.kernel.endpoint.Principal;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
 /** Checks the requests of the Kafka port against the grants of their key. */
 final class WireAccess {
@@ -23,6 +25,12 @@ final class WireAccess {
                     ApiKeys.PRODUCE,
                     ApiKeys.INIT_PRODUCER_ID,
                     ApiKeys.LIST_GROUPS,
+                    ApiKeys.DESCRIBE_LOG_DIRS,
+                    ApiKeys.DESCRIBE_ACLS,
+                    ApiKeys.CREATE_ACLS,
+                    ApiKeys.DELETE_ACLS,
+                    ApiKeys.LIST_PARTITION_REASSIGNMENTS,
+                    ApiKeys.DESCRIBE_CLIENT_QUOTAS,
                     ApiKeys.CREATE_TOPICS,
                     ApiKeys.DELETE_TOPICS,
                     ApiKeys.CREATE_PARTITIONS,
@@ -31,8 +39,13 @@ final class WireAccess {
 
     private WireAccess() {}
 
-    /** The error for a request that needs {@code scope}; {@link Errors#NONE} if it is allowed. */
-    static Errors refusal(WireCall call, Scope scope) {
+    /** The error for a request that needs {@code usual}; {@link Errors#NONE} if it is allowed. */
+    static Errors refusal(WireCall call, Scope usual) {
+        boolean isProducer =
+                call.key() == ApiKeys.FIND_COORDINATOR
+                        && call.data(FindCoordinatorRequestData.class).keyType()
+                                == CoordinatorType.TRANSACTION.id();
+        Scope scope = isProducer ? Scope.WRITE : usual;
         Principal caller = call.principal();
         if (OF_EVERY_CLIENT.contains(call.key())) {
             return Stream.of(Scope.READ, Scope.WRITE, Scope.OPERATE)

@@ -10,8 +10,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  *
  * @param key its number
  * @param oldest the first version that is served
- * @param newest the last one: later versions use topic ids, which do not exist here, or add options
- *     that no client needs
+ * @param newest the last one
  * @param scope what a key must be allowed to do, empty if no key is needed
  * @param server serves it
  */

@@ -24,13 +24,14 @@ final class WireApis {
 
     private final Map<ApiKeys, WireApi> all = new EnumMap<>(ApiKeys.class);
     private final MessageApis<?> messages;
+    private final RefusedVersions refused = new RefusedVersions();
 
     private WireApis(MessageApis<?> messages, Stream<WireApi> apis) {
         this.messages = messages;
         apis.forEach(api -> all.put(api.key(), api));
         all.put(
                 ApiKeys.API_VERSIONS,
-                new WireApi(ApiKeys.API_VERSIONS, 0, 3, Optional.empty(), this::versions));
+                new WireApi(ApiKeys.API_VERSIONS, 0, 4, Optional.empty(), this::versions));
     }
 
     /** Finds the APIs of the feature that has topics. */
@@ -57,7 +58,9 @@ final class WireApis {
                                 new MemberApis<>(desk).all(),
                                 new CommitApis<>(desk).all(),
                                 new ConfigApis<>(desk, nodes).all(),
-                                new GroupApis<>(desk).all())
+                                new GroupApis<>(desk).all(),
+                                new StorageApis<>(desk, nodes).all(),
+                                EmptyApis.all())
                         .flatMap(List::stream));
     }
 
@@ -76,8 +79,7 @@ final class WireApis {
         WireApi api = ApiKeys.hasId(number) ? all.get(ApiKeys.forId(number)) : null;
         boolean isKnown = api != null && api.has(version);
         if (!isKnown && number != ApiKeys.API_VERSIONS.id) {
-            throw new InvalidRequestException(
-                    "request " + number + " of version " + version + " is not served");
+            throw new InvalidRequestException(refused.refuse(frame, number, version, api));
         }
         RequestHeader header = parsed(() -> RequestHeader.parse(frame));
         AbstractRequest request =

@@ -118,7 +118,11 @@ final class WireCall {
 
     /** Responds with an error for the whole request, unless the client wants no response. */
     void refuse(Errors error) {
-        AbstractResponse response = request.getErrorResponse(error.exception());
+        refuse(error.exception());
+    }
+
+    private void refuse(ApiException why) {
+        AbstractResponse response = request.getErrorResponse(why);
         if (response == null) {
             end();
         } else {
@@ -149,7 +153,7 @@ final class WireCall {
         try {
             part.run();
         } catch (ApiException wrong) {
-            calls.forEach(call -> call.refuse(Errors.forException(wrong)));
+            calls.forEach(call -> call.refuse(wrong));
         } catch (RuntimeException | Error exception) {
             InternalErrors.QUEUE.add(exception);
             calls.forEach(call -> call.refuse(Errors.UNKNOWN_SERVER_ERROR));

@@ -28,6 +28,10 @@ final class WireErrors {
                     Map.entry("group-has-members", Errors.NON_EMPTY_GROUP),
                     Map.entry("group-full", Errors.GROUP_MAX_SIZE_REACHED),
                     Map.entry("member-unknown", Errors.UNKNOWN_MEMBER_ID),
+                    Map.entry("member-fenced", Errors.FENCED_INSTANCE_ID),
+                    Map.entry("group-subscribed", Errors.GROUP_SUBSCRIBED_TO_TOPIC),
+                    Map.entry("topic-only-compacted", Errors.POLICY_VIOLATION),
+                    Map.entry("message-too-large", Errors.MESSAGE_TOO_LARGE),
                     Map.entry("protocol-differs", Errors.INCONSISTENT_GROUP_PROTOCOL),
                     Map.entry("group-rebalancing", Errors.REBALANCE_IN_PROGRESS),
                     Map.entry("generation-over", Errors.ILLEGAL_GENERATION),
@@ -43,6 +47,10 @@ final class WireErrors {
     static Errors of(Answer answer) {
         if (answer instanceof Answer.Accepted) {
             return Errors.NONE;
+        }
+        if (answer.equals(FormatFeature.TOO_NEW)) {
+            // No retry helps before the operator has finished the upgrade.
+            return Errors.POLICY_VIOLATION;
         }
         if (answer instanceof Rejected rejected) {
             return of(rejected.rejection().code());
@@ -66,8 +74,7 @@ final class WireErrors {
      */
     static ApiError ofAdmin(Answer answer) {
         if (answer instanceof Unavailable unavailable) {
-            Errors error =
-                    answer.equals(FormatFeature.TOO_NEW) ? Errors.POLICY_VIOLATION : of(answer);
+            Errors error = of(answer);
             return new ApiError(
                     error == Errors.NOT_LEADER_OR_FOLLOWER ? Errors.NOT_CONTROLLER : error,
                     unavailable.detail());
@@ -91,7 +98,8 @@ final class WireErrors {
         };
     }
 
-    private static Errors of(String code) {
+    /** The error for the code of a refusal. */
+    static Errors of(String code) {
         return BY_CODE.getOrDefault(code, Errors.INVALID_REQUEST);
     }
 

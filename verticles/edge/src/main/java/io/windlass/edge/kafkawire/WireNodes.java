@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 
 /** The cluster nodes that serve Kafka's clients, as seen by this node. Any thread. */
-@FunctionalInterface
 public interface WireNodes {
 
     /**
@@ -25,8 +24,8 @@ public interface WireNodes {
      */
     record Log(Node leader, List<Integer> replicas, List<Integer> live) {}
 
-    /** The nodes that can be reached, and the partitions of the group in order. */
-    record Reachable(List<Node> all, List<Log> logs) {
+    /** This node, the nodes that can be reached, and the partitions of the group in order. */
+    record Reachable(Node self, List<Node> all, List<Log> logs) {
         Log log(Route route) {
             return logs.get(route.partition(logs.size()).orElseThrow());
         }
@@ -45,12 +44,16 @@ public interface WireNodes {
     /** The nodes to advertise to clients; empty if this is the only one. */
     Optional<Reachable> now();
 
+    /** The id of the cluster, the same on all its nodes. */
+    String clusterId();
+
     /** The nodes for a client that has reached this one at {@code here}. */
     default Reachable from(Address here) {
         Node node = new Node(1, here);
         return now().orElseGet(
                         () ->
                                 new Reachable(
+                                        node,
                                         List.of(node),
                                         List.of(new Log(node, List.of(1), List.of(1)))));
     }

@@ -9,14 +9,16 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.partition.Published;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** A parsed request, with values in the order of the endpoint's fields and null for absent ones. */
-final class ParsedRequest implements Request, Origin.Relayable {
+final class ParsedRequest implements Request, Origin.Relayable, Abandonable {
     private final Principal principal;
     private final Field<?>[] fields;
     private final Object[] values;
     private final Published published;
     private final Optional<Origin> origin;
+    private BooleanSupplier hasLeft = () -> false;
 
     ParsedRequest(
             Principal principal,
@@ -34,6 +36,16 @@ final class ParsedRequest implements Request, Origin.Relayable {
     @Override
     public Optional<Origin> origin() {
         return origin;
+    }
+
+    @Override
+    public void watch(BooleanSupplier source) {
+        hasLeft = source;
+    }
+
+    @Override
+    public boolean isAbandoned() {
+        return hasLeft.getAsBoolean();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.windlass.features.queue;
 
 import io.windlass.features.queue.external.RemoteEndpoints;
 import io.windlass.features.queue.groups.Acknowledge;
+import io.windlass.features.queue.groups.AcknowledgeBound;
 import io.windlass.features.queue.groups.Acknowledged;
 import io.windlass.features.queue.groups.Assign;
 import io.windlass.features.queue.groups.Assigned;
@@ -9,14 +10,21 @@ import io.windlass.features.queue.groups.Beat;
 import io.windlass.features.queue.groups.Buried;
 import io.windlass.features.queue.groups.Bury;
 import io.windlass.features.queue.groups.EndJoining;
+import io.windlass.features.queue.groups.Extend;
+import io.windlass.features.queue.groups.Extended;
 import io.windlass.features.queue.groups.ForgetLetters;
+import io.windlass.features.queue.groups.ForgetOffsets;
 import io.windlass.features.queue.groups.GroupRemoved;
 import io.windlass.features.queue.groups.Join;
 import io.windlass.features.queue.groups.Joined;
 import io.windlass.features.queue.groups.JoiningEnded;
+import io.windlass.features.queue.groups.KeysNoted;
 import io.windlass.features.queue.groups.Leave;
 import io.windlass.features.queue.groups.Left;
 import io.windlass.features.queue.groups.LettersForgotten;
+import io.windlass.features.queue.groups.MemberReplaced;
+import io.windlass.features.queue.groups.NoteKeys;
+import io.windlass.features.queue.groups.OffsetsForgotten;
 import io.windlass.features.queue.groups.OffsetsSet;
 import io.windlass.features.queue.groups.Redrive;
 import io.windlass.features.queue.groups.Redriven;
@@ -36,12 +44,14 @@ import io.windlass.features.queue.topics.ConfigureTopic;
 import io.windlass.features.queue.topics.ConfirmCopies;
 import io.windlass.features.queue.topics.CopiesConfirmed;
 import io.windlass.features.queue.topics.CopyTopics;
+import io.windlass.features.queue.topics.DeleteMessages;
 import io.windlass.features.queue.topics.Deliver;
 import io.windlass.features.queue.topics.Delivered;
 import io.windlass.features.queue.topics.ForgetProducers;
 import io.windlass.features.queue.topics.ForgetSentIds;
 import io.windlass.features.queue.topics.IdsTurned;
 import io.windlass.features.queue.topics.IndexStored;
+import io.windlass.features.queue.topics.MessagesDeleted;
 import io.windlass.features.queue.topics.NumberProducer;
 import io.windlass.features.queue.topics.OrphansRemoved;
 import io.windlass.features.queue.topics.ProducerNumbered;
@@ -114,6 +124,11 @@ public final class QueueFeature implements Feature<Topics> {
                     TrimStored.class,
                     TurnIds.class,
                     ConfigureTopic.class,
+                    DeleteMessages.class,
+                    ForgetOffsets.class,
+                    AcknowledgeBound.class,
+                    Extend.class,
+                    NoteKeys.class,
                     CopyTopics.class,
                     ConfirmCopies.class);
     private static final List<MessageType<Event<Topics>>> EVENTS =
@@ -143,6 +158,11 @@ public final class QueueFeature implements Feature<Topics> {
                     StoredTrimmed.class,
                     IdsTurned.class,
                     TopicConfigured.class,
+                    MessagesDeleted.class,
+                    OffsetsForgotten.class,
+                    Extended.class,
+                    KeysNoted.class,
+                    MemberReplaced.class,
                     TopicsCopied.class,
                     CopiesConfirmed.class);
 

@@ -56,7 +56,7 @@ class SeveralLogsTest {
     void aPollAndItsAcknowledgementReachBothTopics() {
         List<String> receipts = values(poll("m1"), "receipt");
 
-        assertEquals(Set.of(FIRST + "-0-0-1", SECOND + "-0-0-1"), Set.copyOf(receipts));
+        assertEquals(Set.of(FIRST + "-0-0-1.1", SECOND + "-0-0-1.1"), Set.copyOf(receipts));
         assertEquals(List.of("2"), values(post("ack", "receipts", receipts), "counted"));
         assertEquals(List.of("1", "0", "1", "0"), values(group(), "committed"));
         assertEquals(List.of(), values(poll("m1"), "receipt"));
@@ -85,11 +85,13 @@ class SeveralLogsTest {
     }
 
     @Test
-    void aCommitOfAStrangerOrWithAWrongPartitionChangesNoLog() {
+    void aCommitOfAStrangerChangesNoLogAndOneWithAWrongPartitionTheOthers() {
         assertInstanceOf(Rejected.class, commit(new MemberId(ID, "stranger", 1), 0));
-        assertInstanceOf(Rejected.class, commit(new MemberId(ID, "", -1), -1));
-
         assertEquals(List.of(), committed());
+
+        commit(new MemberId(ID, "", -1), -1);
+
+        assertEquals(1, committed().size());
     }
 
     @Test
@@ -194,9 +196,8 @@ class SeveralLogsTest {
                         List.of(
                                 new Committed(new Broker.NamedPartition(FIRST, 0), 1, ""),
                                 new Committed(
-                                        new Broker.NamedPartition(SECOND, secondPartition),
-                                        1,
-                                        ""))));
+                                        new Broker.NamedPartition(SECOND, secondPartition), 1, "")),
+                        none -> {}));
     }
 
     private List<Committed> committed() {

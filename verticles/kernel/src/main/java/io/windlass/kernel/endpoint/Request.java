@@ -33,6 +33,14 @@ public interface Request {
         return find(field).map(Math::toIntExact).orElse(usual);
     }
 
+    /**
+     * Whether the client has closed its connection, so that an answer would be lost. Asked on the
+     * caller's loop.
+     */
+    default boolean isAbandoned() {
+        return false;
+    }
+
     /** Whether every node reads {@code format}, so that a command may use its layouts. */
     default boolean writes(int format) {
         return true;

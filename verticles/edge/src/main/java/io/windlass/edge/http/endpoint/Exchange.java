@@ -9,6 +9,7 @@ import io.windlass.edge.http.handler.HeavyWork;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.request.Abandonable;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
@@ -117,6 +118,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
     }
 
     private void serve(Read<Request> read) {
+        Abandonable.watched(read, request.response()::closed);
         try {
             call.serve(caller.orElseThrow(), read, this).ifPresent(sender::send);
         } catch (RuntimeException | Error bug) {

@@ -31,6 +31,11 @@ public final class BatchException extends Exception {
                 null);
     }
 
+    /** Whether the records may be sound, and only exceed a limit. */
+    public boolean isTooLarge() {
+        return code.equals(Malformed.COMMAND_TOO_LARGE);
+    }
+
     /** The answer to the producer. */
     public Malformed refusal() {
         return new Malformed(code, "", getMessage());

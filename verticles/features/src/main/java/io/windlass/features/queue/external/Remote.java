@@ -4,8 +4,10 @@ import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Broker.NamedPartition;
 import io.windlass.kernel.spi.queue.RemoteBroker;
@@ -56,6 +58,12 @@ record Remote(RemoteBroker broker) {
         return IntStream.range(0, partitions)
                 .mapToObj(one -> new NamedPartition(topic, one))
                 .toList();
+    }
+
+    /** The refusal of something that only the embedded queue does. */
+    static Answer unsupported(String field, String what) {
+        return new Malformed(
+                FieldType.INVALID_FIELD, field, what + " is missing with queue.backend=kafka");
     }
 
     static Step<Topics> done(Document document) {

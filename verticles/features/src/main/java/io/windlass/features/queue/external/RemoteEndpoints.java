@@ -5,8 +5,10 @@ import io.windlass.features.queue.groups.GroupPlans;
 import io.windlass.features.queue.groups.Redriven;
 import io.windlass.features.queue.http.GroupEndpoints;
 import io.windlass.features.queue.http.LetterEndpoints;
+import io.windlass.features.queue.http.ListGroups;
 import io.windlass.features.queue.http.LiveTopic;
 import io.windlass.features.queue.http.PollRequest;
+import io.windlass.features.queue.http.PurgeRequest;
 import io.windlass.features.queue.http.ReadLetters;
 import io.windlass.features.queue.http.ReadRequest;
 import io.windlass.features.queue.http.SendRequest;
@@ -51,7 +53,7 @@ public final class RemoteEndpoints {
     }
 
     /** The parts that serve one request. */
-    private record Backend(Remote remote, Logs logs, long nowNanos) {
+    private record Backend(Remote remote, Logs logs, Request request) {
         RemoteTopics topics() {
             return new RemoteTopics(remote, logs);
         }
@@ -80,20 +82,31 @@ public final class RemoteEndpoints {
             case "GET topics" -> runs(ListTopics.class, (in, list) -> in.topics().list(list));
             case "GET partitions" -> runs(Topic.Id.class, (in, id) -> in.topics().partitions(id));
             case "POST messages" ->
-                    runs(SendRequest.class, (in, send) -> in.messages().send(send, in.nowNanos));
+                    runs(
+                            SendRequest.class,
+                            (in, send) -> in.messages().send(send, in.request.timeNanos()));
             case "GET messages" -> runs(ReadRequest.class, (in, read) -> in.messages().read(read));
             case "GET dead-letters" ->
                     runs(ReadLetters.Wanted.class, (in, page) -> in.messages().deadLetters(page));
             case "POST poll" ->
-                    runs(PollRequest.class, (in, poll) -> in.groups().poll(poll, in.nowNanos));
+                    runs(PollRequest.class, (in, poll) -> in.groups().poll(poll, in.request));
             case "POST ack" ->
-                    runs(
-                            GroupEndpoints.AckRequest.class,
-                            (in, ack) -> in.groups().acknowledge(ack.command()));
+                    runs(GroupEndpoints.AckRequest.class, (in, ack) -> in.groups().settle(ack));
             case "POST nack" ->
+                    runs(GroupEndpoints.NackRequest.class, (in, nack) -> in.groups().settle(nack));
+            case "POST extend" ->
                     runs(
-                            GroupEndpoints.NackRequest.class,
-                            (in, nack) -> in.groups().acknowledge(nack.command()));
+                            GroupEndpoints.ExtendRequest.class,
+                            (in, extend) -> extend.plan(in.logs.spread()).begin(in.logs.count()));
+            case "POST leave" ->
+                    runs(
+                            GroupEndpoints.LeaveRequest.class,
+                            (in, leave) -> leave.run(in.logs.count()));
+            case "GET groups" -> runs(ListGroups.class, (in, list) -> list.run(in.logs.count()));
+            case "DELETE messages" ->
+                    runs(
+                            PurgeRequest.class,
+                            (in, purge) -> new Plan.Done<>(Remote.unsupported("", "purging")));
             case "POST offsets" ->
                     runs(
                             GroupEndpoints.OffsetsRequest.class,
@@ -125,9 +138,7 @@ public final class RemoteEndpoints {
                         request ->
                                 count -> {
                                     Logs logs = new Logs(MIRROR_TENANT, count);
-                                    return first.apply(
-                                            new Backend(remote, logs, request.timeNanos()),
-                                            request);
+                                    return first.apply(new Backend(remote, logs, request), request);
                                 });
         return with(form, new Verb.Run<>(verb.result(), verb.successes(), reader));
     }
@@ -182,6 +193,16 @@ public final class RemoteEndpoints {
         @Override
         public int tenant() {
             return MIRROR_TENANT;
+        }
+
+        @Override
+        public boolean isAbandoned() {
+            return request.isAbandoned();
+        }
+
+        @Override
+        public boolean writes(int format) {
+            return request.writes(format);
         }
 
         @Override

@@ -1,19 +1,20 @@
 package io.windlass.features.queue.external;
 
-import io.windlass.features.queue.groups.Acknowledge;
 import io.windlass.features.queue.groups.GroupPlans;
 import io.windlass.features.queue.groups.SetOffsets;
+import io.windlass.features.queue.http.GroupEndpoints;
 import io.windlass.features.queue.http.GroupState;
 import io.windlass.features.queue.http.Poll;
 import io.windlass.features.queue.http.PollRequest;
 import io.windlass.features.queue.http.ShowGroup;
+import io.windlass.features.queue.state.BoundReceipt;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Logs;
-import io.windlass.features.queue.state.Receipt;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Broker.NamedPartition;
 import io.windlass.kernel.spi.queue.RemoteBroker.Session;
@@ -28,9 +29,9 @@ import java.util.Set;
  * so any node serves any member. Committed offsets are copied to Kafka.
  */
 record RemoteGroups(Remote remote, Logs logs) {
-    Step<Topics> poll(PollRequest request, long nowNanos) {
+    Step<Topics> poll(PollRequest request, Request client) {
         Plan<Topics> poll =
-                Poll.plan(request, new RemoteSource(remote, logs), logs.spread(), nowNanos);
+                Poll.plan(request, new RemoteSource(remote, logs), logs.spread(), client);
         List<String> topics = request.sorted();
         return new RemoteTopics(remote, logs)
                 .refresh(
@@ -42,11 +43,14 @@ record RemoteGroups(Remote remote, Logs logs) {
                                         request.autoAck() ? topics : List.of()));
     }
 
-    Step<Topics> acknowledge(Acknowledge all) {
+    Step<Topics> settle(GroupEndpoints.Settlement all) {
         return exported(
-                GroupPlans.acknowledge(all, logs.spread()),
+                all.plan(logs.spread()),
                 all.group(),
-                all.receipts().stream().map(Receipt::topic).toList());
+                all.receipts().stream()
+                        .flatMap(words -> BoundReceipt.of(words).stream())
+                        .map(one -> one.receipt().topic())
+                        .toList());
     }
 
     Step<Topics> seek(SetOffsets all) {

@@ -1,6 +1,7 @@
 package io.windlass.features.queue.external;
 
 import io.windlass.base.wire.Hashes;
+import io.windlass.features.queue.groups.NoteKeys;
 import io.windlass.features.queue.http.Handout;
 import io.windlass.features.queue.http.PollSource;
 import io.windlass.features.queue.state.DeliverableRange;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Reads the messages of a poll from a Kafka cluster; the group's progress is in the logs. */
@@ -32,6 +34,16 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
      * @param isNew whether it has none here, so that its offset in Kafka counts
      */
     private record Cursor(NamedPartition lane, Progress progress, boolean isNew) {}
+
+    @Override
+    public Step<Topics> readKeys(
+            Assignment assignment,
+            int log,
+            int wanted,
+            Consumer<List<NoteKeys.Window>> receiver,
+            Function<Answer, Step<Topics>> then) {
+        return then.apply(Remote.unsupported("share", "the order of keys"));
+    }
 
     @Override
     public Step<Topics> collect(

@@ -1,8 +1,10 @@
 package io.windlass.features.queue.groups;
 
+import io.windlass.features.queue.state.BoundReceipt;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Receipt;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -51,6 +53,13 @@ public record Acknowledge(
         return valid.isEmpty()
                 ? Outcome.answered(event.answer(state, moment))
                 : Outcome.logged(event);
+    }
+
+    /** The same command for other receipts; it is of format 2 if they are. */
+    public QueueCommand of(List<BoundReceipt> others) {
+        return others.stream().allMatch(one -> one.topic() == BoundReceipt.ANY)
+                ? with(others.stream().map(BoundReceipt::receipt).toList())
+                : new AcknowledgeBound(with(List.of()), others);
     }
 
     Acknowledge with(List<Receipt> others) {

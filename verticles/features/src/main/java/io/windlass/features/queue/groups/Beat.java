@@ -3,7 +3,6 @@ package io.windlass.features.queue.groups;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.GroupMember;
-import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
@@ -23,7 +22,7 @@ public record Beat(Group.Id group, String member, int generation) implements Fre
         Group found = state.readers.group(group);
         Optional<GroupMember> known = state.readers.member(found, member);
         if (known.isEmpty()) {
-            return Outcome.refused(QueueRejection.MEMBER_UNKNOWN);
+            return Outcome.refused(state.readers.stranger(found, member));
         }
         if (known.get().isSeenLongAgo(moment.timeNanos())) {
             return Outcome.logged(new Seen(this));

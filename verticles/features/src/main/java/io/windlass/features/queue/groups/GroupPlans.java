@@ -1,11 +1,11 @@
 package io.windlass.features.queue.groups;
 
+import io.windlass.features.queue.state.BoundReceipt;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.Receipt;
 import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
@@ -14,12 +14,15 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.ReaderGroups;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Changes of a consumer group that reach the logs of all its topics. */
 public final class GroupPlans {
@@ -49,13 +52,25 @@ public final class GroupPlans {
         }
     }
 
-    /** Gives each log the receipts of its partitions. */
-    public static Plan<Topics> acknowledge(Acknowledge all, SpreadTopics spread) {
+    /**
+     * Gives each log the receipts of its partitions.
+     *
+     * @param command makes the command of a log
+     */
+    public static Plan<Topics> settle(
+            Group.Id group,
+            List<String> receipts,
+            Function<List<BoundReceipt>, QueueCommand> command,
+            SpreadTopics spread) {
         return count -> {
             Map<Integer, QueueCommand> commands = new TreeMap<>();
-            new Logs(all.group().tenant(), count, spread)
-                    .split(all.receipts(), Receipt::lane)
-                    .forEach((log, part) -> commands.put(log, all.with(part)));
+            new Logs(group.tenant(), count, spread)
+                    .split(
+                            receipts.stream()
+                                    .flatMap(words -> BoundReceipt.of(words).stream())
+                                    .toList(),
+                            BoundReceipt::lane)
+                    .forEach((log, part) -> commands.put(log, command.apply(part)));
             return Logs.submit(
                     commands,
                     answers -> {
@@ -63,20 +78,76 @@ public final class GroupPlans {
                                 answers.stream()
                                         .mapToLong(one -> AnswerNumbers.of(one, "counted"))
                                         .sum();
-                        return new Plan.Done<>(Acknowledged.answer(counted, all.receipts().size()));
+                        return new Plan.Done<>(Acknowledged.answer(counted, receipts.size()));
                     });
         };
+    }
+
+    /** Sets the offsets that are sound, and tells the others. */
+    public static Plan<Topics> commitEach(
+            SetOffsets all, SpreadTopics spread, Consumer<List<ReaderGroups.Refusal>> refusals) {
+        return count -> {
+            Logs logs = new Logs(all.group().tenant(), count, spread);
+            return check(
+                    logs,
+                    all.offsets(),
+                    checked -> {
+                        refusals.accept(refusals(checked));
+                        return commit(
+                                logs,
+                                all,
+                                checked.stream().filter(one -> one.refusal.isEmpty()).toList());
+                    });
+        };
+    }
+
+    /** Deletes the offsets of partitions that exist, and tells the others. */
+    public static Plan.Step<Topics> forget(
+            Logs logs,
+            Group.Id group,
+            List<Broker.NamedPartition> lanes,
+            Consumer<List<ReaderGroups.Refusal>> refusals) {
+        return check(
+                logs,
+                lanes.stream()
+                        .map(lane -> new SetOffsets.Offset(lane.topic(), lane.partition(), 0, ""))
+                        .toList(),
+                checked -> {
+                    refusals.accept(refusals(checked));
+                    Map<Integer, QueueCommand> commands = new TreeMap<>();
+                    logs.split(lanes, lane -> lane)
+                            .forEach(
+                                    (log, part) ->
+                                            commands.put(log, new ForgetOffsets(group, part)));
+                    return Logs.submit(commands, answers -> new Plan.Done<>(Logs.DONE));
+                });
+    }
+
+    private static List<ReaderGroups.Refusal> refusals(List<Checked> checked) {
+        return checked.stream()
+                .flatMap(
+                        one ->
+                                one.refusal.stream()
+                                        .map(
+                                                why ->
+                                                        new ReaderGroups.Refusal(
+                                                                one.offset.lane(), why.code())))
+                .toList();
+    }
+
+    private static Plan.Step<Topics> check(
+            Logs logs,
+            List<SetOffsets.Offset> offsets,
+            Function<List<Checked>, Plan.Step<Topics>> then) {
+        return logs.lookUpLanes(
+                offsets, SetOffsets.Offset::lane, offset -> new Check(logs.tenant(), offset), then);
     }
 
     /** Checks all offsets, so that a wrong one changes nothing, and then sets them. */
     public static Plan<Topics> commit(SetOffsets all, SpreadTopics spread) {
         return count -> {
             Logs logs = new Logs(all.group().tenant(), count, spread);
-            return logs.lookUpLanes(
-                    all.offsets(),
-                    SetOffsets.Offset::lane,
-                    offset -> new Check(logs.tenant(), offset),
-                    checked -> commit(logs, all, checked));
+            return check(logs, all.offsets(), checked -> commit(logs, all, checked));
         };
     }
 

@@ -14,7 +14,7 @@ public record GroupRemoved(RemoveGroup cause, List<Progress.Id> progress) implem
     @Override
     public void evolve(Topics state, Moment moment) {
         state.readers.groups.remove(cause.group());
-        progress.forEach(state.readers.progress::remove);
+        progress.forEach(state.readers::forget);
     }
 
     @Override

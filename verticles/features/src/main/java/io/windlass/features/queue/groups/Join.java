@@ -1,14 +1,17 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.batch.Bytes;
+import io.windlass.features.queue.state.Assignment;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.Protocols;
 import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.nio.charset.StandardCharsets;
@@ -68,17 +71,56 @@ public record Join(
         Group found = state.readers.group(group);
         Optional<GroupMember> before = state.readers.member(found, member);
         if (before.isEmpty() && !isNew) {
-            return Outcome.refused(QueueRejection.MEMBER_UNKNOWN);
+            return Outcome.refused(state.readers.stranger(found, member));
         }
-        if (isTooLarge() || (before.isEmpty() && found.members().size() >= MEMBERS_MAX)) {
+        Optional<GroupMember> twin = state.readers.twin(found, member).filter(one -> !isByHttp());
+        if (isTooLarge()
+                || (before.isEmpty() && twin.isEmpty() && found.members().size() >= MEMBERS_MAX)) {
             return Outcome.refused(QueueRejection.GROUP_FULL);
         }
-        if (!fits(state, found)) {
+        List<GroupMember> others =
+                state.readers
+                        .members(found)
+                        .filter(
+                                one ->
+                                        !one.id().member().equals(member)
+                                                && !twin.equals(Optional.of(one)))
+                        .toList();
+        if (!fits(found, others)) {
             return Outcome.refused(QueueRejection.PROTOCOL_DIFFERS);
+        }
+        if (twin.isPresent()) {
+            return succeed(found, twin.get());
         }
         return before.isPresent() && isKnown(found, before.get(), state)
                 ? Outcome.answered(Answer.done(out -> out.text("member", member)))
                 : Outcome.logged(new Joined(this));
+    }
+
+    /**
+     * A static member that has restarted takes its place at once; with its assignment, if that
+     * still suits it.
+     */
+    private Outcome<Topics> succeed(Group found, GroupMember twin) {
+        String old = twin.id().member();
+        String protocol = found.state().protocol();
+        boolean isAlike =
+                found.state().phase() == Group.Phase.STABLE
+                        && found.state().type().equals(sharing)
+                        && names(protocols).equals(names(twin.protocols()))
+                        && Assignment.topics(made(found, 0, 0).metadata(protocol))
+                                .equals(Assignment.topics(twin.metadata(protocol)));
+        List<Event<Topics>> rebalance =
+                List.of(
+                        new Left(new Leave(group, List.of(old), false), List.of(old)),
+                        new Joined(this));
+        return isAlike
+                ? new Outcome.Logged<>(List.of(new MemberReplaced(this, old)), rebalance)
+                : new Outcome.Logged<>(rebalance);
+    }
+
+    private static List<String> names(List<GroupMember.Protocol> protocols) {
+        return protocols.stream().map(GroupMember.Protocol::name).toList();
     }
 
     private boolean isTooLarge() {
@@ -101,13 +143,12 @@ public record Join(
     }
 
     /** Whether the member shares a protocol type and an assignment strategy with the others. */
-    private boolean fits(Topics state, Group found) {
-        List<GroupMember> others =
-                state.readers
-                        .members(found)
-                        .filter(one -> !one.isByHttp() && !one.id().member().equals(member))
-                        .toList();
+    private boolean fits(Group found, List<GroupMember> all) {
         GroupMember own = made(found, 0, 0);
+        if (all.stream().anyMatch(one -> Sharing.of(one) != Sharing.of(own))) {
+            return false;
+        }
+        List<GroupMember> others = all.stream().filter(one -> !one.isByHttp()).toList();
         return isByHttp()
                 || others.isEmpty()
                 || (found.state().type().equals(sharing)

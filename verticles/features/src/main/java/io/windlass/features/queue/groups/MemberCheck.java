@@ -32,7 +32,7 @@ final class MemberCheck {
     static Optional<QueueRejection> refusal(
             ConsumerGroups readers, Group group, String member, int generation) {
         if (readers.member(group, member).isEmpty()) {
-            return Optional.of(QueueRejection.MEMBER_UNKNOWN);
+            return Optional.of(readers.stranger(group, member));
         }
         if (group.state().phase() == Group.Phase.JOINING) {
             return Optional.of(QueueRejection.GROUP_REBALANCING);

@@ -45,6 +45,31 @@ public record SetOffsets(Group.Id group, String member, int generation, List<Off
             return new Broker.NamedPartition(topic, partition);
         }
 
+        /**
+         * The offset that a Kafka client commits. A negative one must come back as it was, so it is
+         * moved below {@link #EARLIEST}.
+         */
+        public static Offset of(ReaderGroups.Committed one) {
+            long offset =
+                    one.offset() < 0
+                            ? Math.max(one.offset(), Long.MIN_VALUE - EARLIEST) + EARLIEST
+                            : one.offset();
+            return new Offset(one.lane().topic(), one.lane().partition(), offset, one.note());
+        }
+
+        /**
+         * The progress after the commit. Members by HTTP take a negative offset as latest or
+         * earliest.
+         */
+        public Progress over(Progress before, TopicPartition lane) {
+            if (offset >= EARLIEST) {
+                return before.from(within(lane.start(), lane.end()).offset, note);
+            }
+            long committed = offset - EARLIEST;
+            return before.from(committed == LATEST ? lane.end() : lane.start(), note)
+                    .showing(committed);
+        }
+
         /** A copy with a number in place of earliest or latest. */
         public Offset within(long start, long end) {
             long number = offset == EARLIEST ? start : offset;
@@ -98,8 +123,7 @@ public record SetOffsets(Group.Id group, String member, int generation, List<Off
                 return Outcome.refused(wrong.get());
             }
             TopicPartition lane = state.lane(group.tenant(), offset.lane()).orElseThrow();
-            long number = offset.within(lane.start(), lane.end()).offset;
-            all.add(state.readers.progress(found, lane).from(number, offset.note));
+            all.add(offset.over(state.readers.progress(found, lane), lane));
         }
         return Outcome.logged(new OffsetsSet(this, all));
     }

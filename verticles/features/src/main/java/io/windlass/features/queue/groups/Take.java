@@ -3,9 +3,11 @@ package io.windlass.features.queue.groups;
 import io.windlass.features.queue.state.Assignment;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.Portion;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
@@ -49,11 +51,12 @@ public record Take(Group.Id group, String member, List<Portion> portions, long v
     }
 
     private boolean isAssigned(Topics state, Group found) {
+        Optional<GroupMember> known = state.readers.member(found, member);
+        if (known.filter(one -> Sharing.of(one) != Sharing.PARTITIONS).isPresent()) {
+            return true;
+        }
         Assignment own =
-                state.readers
-                        .member(found, member)
-                        .map(one -> Assignment.assigned(one.assignment()))
-                        .orElse(Assignment.NONE);
+                known.map(one -> Assignment.assigned(one.assignment())).orElse(Assignment.NONE);
         return found.state().phase() == Group.Phase.STABLE
                 && portions.stream()
                         .allMatch(one -> own.contains(one.topic(), one.lane().partition()));

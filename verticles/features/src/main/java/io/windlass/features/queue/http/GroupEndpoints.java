@@ -5,22 +5,30 @@ import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
 
 import io.windlass.features.queue.groups.Acknowledge;
 import io.windlass.features.queue.groups.Acknowledged;
+import io.windlass.features.queue.groups.Extend;
 import io.windlass.features.queue.groups.GroupPlans;
+import io.windlass.features.queue.groups.Leave;
 import io.windlass.features.queue.groups.OffsetsSet;
 import io.windlass.features.queue.groups.SetOffsets;
+import io.windlass.features.queue.state.BoundReceipt;
 import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.Receipt;
+import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.NameHolder;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.spi.queue.Unpacker;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,21 +43,71 @@ public final class GroupEndpoints {
 
     private GroupEndpoints() {}
 
-    /** A request to acknowledge messages. */
-    public record AckRequest(
+    /** The receipts of a request. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Property(
+            value = "Receipts of messages.",
+            example = "[\"orders-0-0-1\"]",
+            type = ReceiptsType.class)
+    @interface Receipts {}
+
+    /** A request about delivered messages. */
+    public interface Settlement {
+        Group.Id group();
+
+        List<String> receipts();
+
+        /** The command for the receipts of one log. */
+        QueueCommand command(List<BoundReceipt> part);
+
+        default Plan<Topics> plan(SpreadTopics spread) {
+            return GroupPlans.settle(group(), receipts(), this::command, spread);
+        }
+    }
+
+    /** A request for more time. */
+    public record ExtendRequest(
             Group.Id group,
-            @Property(value = "Receipts of messages.", example = "orders-0-0-1", max = 1_000)
-                    List<String> receipts) {
-        public Acknowledge command() {
-            return new Acknowledge(group, parsed(receipts), true, 0, "");
+            @Receipts List<String> receipts,
+            @Property(
+                            value = "The visibility timeout in seconds, from now.",
+                            example = "30",
+                            min = 1,
+                            max = 43_200,
+                            defaultValue = "30")
+                    int visibleSeconds)
+            implements Settlement {
+        @Override
+        public QueueCommand command(List<BoundReceipt> part) {
+            return new Extend(group, part, visibleSeconds * NANOS_PER_SECOND);
+        }
+    }
+
+    /** A request to remove a member. */
+    public record LeaveRequest(
+            Group.Id group, @Property(value = "The member id.", example = "m1") String member) {
+        public Plan.Step<Topics> run(int logs) {
+            return new Plan.Submit<>(
+                    new Logs(group.tenant(), logs).of(group.group()),
+                    new Leave(group, List.of(member), false),
+                    Plan.ifAccepted(
+                            () -> new Plan.Done<>(Answer.done(out -> out.text("member", member)))));
+        }
+    }
+
+    /** A request to acknowledge messages. */
+    public record AckRequest(Group.Id group, @Receipts List<String> receipts)
+            implements Settlement {
+        @Override
+        public QueueCommand command(List<BoundReceipt> part) {
+            return new Acknowledge(group, List.of(), true, 0, "").of(part);
         }
     }
 
     /** A request to redeliver messages. */
     public record NackRequest(
             Group.Id group,
-            @Property(value = "Receipts of messages.", example = "orders-0-0-1", max = 1_000)
-                    List<String> receipts,
+            @Receipts List<String> receipts,
             @Property(
                             value = "The seconds until they are redelivered.",
                             example = "5",
@@ -60,14 +118,17 @@ public final class GroupEndpoints {
                             value = "The reason, which a dead letter keeps.",
                             example = "the printer has no paper",
                             max = REASON_CHARS_MAX)
-                    Optional<String> reason) {
-        public Acknowledge command() {
+                    Optional<String> reason)
+            implements Settlement {
+        @Override
+        public QueueCommand command(List<BoundReceipt> part) {
             return new Acknowledge(
-                    group,
-                    parsed(receipts),
-                    false,
-                    delaySeconds * NANOS_PER_SECOND,
-                    reason.orElse(""));
+                            group,
+                            List.of(),
+                            false,
+                            delaySeconds * NANOS_PER_SECOND,
+                            reason.orElse(""))
+                    .of(part);
         }
     }
 
@@ -111,21 +172,27 @@ public final class GroupEndpoints {
                                 "Polls the next messages for a member of a consumer group"),
                         PollRequest.class,
                         RecordEndpoint.result(Polled.class),
-                        (read, request) ->
-                                Poll.plan(read, source, spread(request), request.timeNanos())),
-                Endpoints.runs(
-                        post(808, "/ack", "Acknowledges messages"),
-                        AckRequest.class,
-                        Acknowledged.RESULT,
-                        (read, request) -> GroupPlans.acknowledge(read.command(), spread(request))),
-                Endpoints.runs(
+                        (read, request) -> Poll.plan(read, source, spread(request), request)),
+                settles(post(808, "/ack", "Acknowledges messages"), AckRequest.class),
+                settles(
                         post(
                                 809,
                                 "/nack",
                                 "Negatively acknowledges messages, so that they are redelivered"),
-                        NackRequest.class,
-                        Acknowledged.RESULT,
-                        (read, request) -> GroupPlans.acknowledge(read.command(), spread(request))),
+                        NackRequest.class),
+                settles(
+                        post(831, "/extend", "Restarts the visibility timeout of messages"),
+                        ExtendRequest.class),
+                Endpoints.runs(
+                        post(832, "/leave", "Removes a member from a consumer group"),
+                        LeaveRequest.class,
+                        Result.of(Result.Member.of("member", Shapes.text("m1"))),
+                        (read, request) -> read::run),
+                Endpoints.runs(
+                        RecordEndpoint.get(833, "/v1/groups", READ, "Lists the consumer groups"),
+                        ListGroups.class,
+                        RecordEndpoint.result(ListGroups.Page.class),
+                        (read, request) -> read::run),
                 Endpoints.runs(
                         post(810, "/offsets", "Resets the offsets of a consumer group"),
                         OffsetsRequest.class,
@@ -159,7 +226,8 @@ public final class GroupEndpoints {
         return RecordEndpoint.post(number, GROUP + action, READ, summary);
     }
 
-    private static List<Receipt> parsed(List<String> words) {
-        return words.stream().map(Receipt::of).flatMap(Optional::stream).toList();
+    private static Endpoint<Topics> settles(RecordEndpoint head, Class<? extends Settlement> type) {
+        return Endpoints.runs(
+                head, type, Acknowledged.RESULT, (read, request) -> read.plan(spread(request)));
     }
 }

@@ -1,6 +1,7 @@
 package io.windlass.features.queue.http;
 
 import io.windlass.features.queue.groups.Take;
+import io.windlass.features.queue.state.BoundReceipt;
 import io.windlass.features.queue.state.DeliverableRange;
 import io.windlass.features.queue.state.Portion;
 import io.windlass.features.queue.state.Receipt;
@@ -16,6 +17,7 @@ public final class Handout {
     static final int BYTES_WANTED = 1 << 20;
 
     private final PollRequest request;
+    private final boolean isBound;
     private final int countMax;
     private final List<Polled.Given> kept = new ArrayList<>();
     private final List<Polled.Given> offered = new ArrayList<>();
@@ -23,25 +25,27 @@ public final class Handout {
     private int keptBytes;
     private int offeredBytes;
 
-    Handout(PollRequest request) {
-        this(new Left(request, request.limit(), 0));
+    /** Begins a handout; {@code isBound} tells whether all nodes read a {@link BoundReceipt}. */
+    Handout(PollRequest request, boolean isBound) {
+        this(new Left(request, isBound, request.limit(), 0));
     }
 
     /** Goes on with the room that another handout has left. */
     Handout(Left left) {
         this.request = left.request;
+        this.isBound = left.isBound;
         this.countMax = left.count;
         this.keptBytes = left.keptBytes;
     }
 
     /** The room of a handout without an open offer. */
-    record Left(PollRequest request, int count, int keptBytes) {}
+    record Left(PollRequest request, boolean isBound, int count, int keptBytes) {}
 
     /** The offer of one log. */
     record Offer(List<Polled.Given> messages, List<Portion> portions, int bytes) {}
 
     Left left() {
-        return new Left(request, countMax - kept.size(), keptBytes);
+        return new Left(request, isBound, countMax - kept.size(), keptBytes);
     }
 
     Offer offered() {
@@ -107,7 +111,11 @@ public final class Handout {
     private void add(DeliverableRange reach, long offset, KeyedValue content) {
         int partition = reach.lane().partition();
         int delivery = reach.deliveries() + 1;
-        String receipt = new Receipt(reach.topic(), partition, offset, delivery).words();
+        String receipt =
+                new BoundReceipt(
+                                new Receipt(reach.topic(), partition, offset, delivery),
+                                isBound ? reach.lane().topic() : BoundReceipt.ANY)
+                        .words();
         offered.add(
                 new Polled.Given(
                         reach.topic(),

@@ -1,10 +1,12 @@
 package io.windlass.features.queue.http;
 
+import io.windlass.features.queue.groups.NoteKeys;
 import io.windlass.features.queue.state.DeliverableRange;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.MessageDecoder;
@@ -42,6 +44,17 @@ record LogSource(Unpacker unpacker) implements PollSource {
                 then);
     }
 
+    @Override
+    public Plan.Step<Topics> readKeys(
+            Assignment assignment,
+            int log,
+            int wanted,
+            Consumer<List<NoteKeys.Window>> receiver,
+            Function<Answer, Plan.Step<Topics>> then) {
+        return new Plan.Ask<>(
+                Map.of(log, new ReadKeys(unpacker, assignment, log, wanted).into(receiver)), then);
+    }
+
     private record Collect(Unpacker unpacker, Assignment assignment, int log, Handout.Left left)
             implements Lookup<Topics, Handout.Offer> {
         @Override
@@ -50,26 +63,42 @@ record LogSource(Unpacker unpacker) implements PollSource {
                     rows, assignment.group().id().tenant(), assignment.lanes().get(log).stream())) {
                 return new Finding.Found<>(SharedTable.STALE);
             }
-            List<DeliverableRange> all = reaches(rows, assignment, log, now);
+            List<DeliverableRange> all = reaches(rows, assignment, log, now, left.count());
+            all.removeIf(one -> assignment.sharing() == Sharing.KEYS && one.span().isEmpty());
             // The oldest message comes first, so that a busy lane does not starve the others.
             all.sort(DeliverableRange.BY_DUE_TIME.thenComparingLong(one -> arrival(rows, one)));
             return new LogSource(unpacker).read(rows, all, new Handout(left), found);
         }
     }
 
-    private static long arrival(Topics rows, DeliverableRange reach) {
+    static long arrival(Topics rows, DeliverableRange reach) {
         return rows.indexes.sequenceNear(rows.lane(reach.lane()).orElseThrow(), reach.from());
     }
 
-    private static List<DeliverableRange> reaches(
-            Topics rows, Assignment assignment, int log, Moment now) {
+    /**
+     * The messages that are new or visible again; of those that wait for their key's turn, up to
+     * {@code limit} a lane.
+     */
+    static List<DeliverableRange> reaches(
+            Topics rows, Assignment assignment, int log, Moment now, int limit) {
         long time = Math.max(assignment.nowNanos(), now.timeNanos());
         List<DeliverableRange> all = new ArrayList<>();
         for (Broker.NamedPartition name : assignment.lanes().get(log)) {
             Optional<TopicPartition> lane = rows.lane(assignment.group().id().tenant(), name);
             if (lane.isPresent()) {
                 Progress progress = rows.readers.progress(assignment.group(), lane.get());
-                all.addAll(DeliverableRange.of(name.topic(), progress, lane.get().end(), time));
+                List<DeliverableRange> some =
+                        new ArrayList<>(
+                                DeliverableRange.of(
+                                        name.topic(), progress, lane.get().end(), time));
+                if (assignment.sharing() == Sharing.KEYS
+                        && some.removeIf(one -> one.span().isPresent())) {
+                    all.addAll(
+                            rows.readers
+                                    .keys(progress.id())
+                                    .free(name.topic(), progress, time, limit));
+                }
+                all.addAll(some);
             }
         }
         return all;
@@ -158,7 +187,7 @@ record LogSource(Unpacker unpacker) implements PollSource {
             Group group = rows.readers.group(assignment.group().id());
             boolean isRebalanced =
                     !group.members().isEmpty() && !group.state().equals(assignment.group().state());
-            if (isRebalanced || !reaches(rows, assignment, log, now).isEmpty()) {
+            if (isRebalanced || !reaches(rows, assignment, log, now, 1).isEmpty()) {
                 return Lookup.done(hasNews, true);
             }
             List<TopicPartition.Id> lanes =
@@ -167,8 +196,12 @@ record LogSource(Unpacker unpacker) implements PollSource {
                             .map(TopicPartition::id)
                             .toList();
             Finding.News rebalance = rows.readers.arrivals.in(List.of(group.number()));
+            // An acknowledgement can free the next message of a key, or make room for new ones.
+            Finding.News move =
+                    rows.readers.moves.in(
+                            lanes.stream().map(lane -> Progress.Id.of(group.id(), lane)).toList());
             return new Finding.Awaited<>(
-                    rows.arrivals.in(lanes).or(rebalance), waitNanos, Logs.DONE);
+                    rows.arrivals.in(lanes).or(rebalance).or(move), waitNanos, Logs.DONE);
         }
     }
 }

@@ -21,7 +21,10 @@ public record NewMessage(
                         example = "anna",
                         type = LongText.class)
                 Optional<String> key,
-        @Property(value = "The message.", example = "paid", type = LongText.class)
+        @Property(
+                        value = "The message: a text, or JSON, which readers get as a text.",
+                        example = "paid",
+                        type = ValueType.class)
                 Optional<String> value,
         @Property(
                         value = "The message headers.",

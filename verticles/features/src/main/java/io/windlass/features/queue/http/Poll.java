@@ -3,12 +3,14 @@ package io.windlass.features.queue.http;
 import io.windlass.base.wire.Hashes;
 import io.windlass.features.queue.groups.Beat;
 import io.windlass.features.queue.groups.Join;
+import io.windlass.features.queue.groups.NoteKeys;
 import io.windlass.features.queue.groups.Take;
 import io.windlass.features.queue.state.Assignment;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
@@ -17,6 +19,8 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
@@ -28,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Gives messages to a member by HTTP. A round has these steps:
@@ -45,55 +50,80 @@ public final class Poll {
     /** Ends a poll whose messages other requests keep taking first. */
     private static final int ROUNDS_MAX = 1_000;
 
+    /** The format of bound receipts, and of groups that share single messages. */
+    private static final int FORMAT = 3;
+
     private final PollRequest request;
+    private final Request client;
     private final PollSource source;
     private final Logs logs;
     private final int coordinator;
     private final Handout handout;
     private List<Broker.NamedPartition> own = List.of();
     private long nowNanos;
-    private long waitNanos;
+    private final long endNanos;
     private int rounds;
     private boolean hasJoined;
     private boolean hasBeaten;
     private boolean hasOffered;
 
-    /** The group and the member, as the coordinator has them. */
-    private record Standing(Group group, Optional<GroupMember> member, boolean isShared) {}
+    /**
+     * The group and the member, as the coordinator has them.
+     *
+     * @param sizes the partition counts of the subscribed topics whose home is the coordinator
+     */
+    private record Standing(
+            Group group,
+            Optional<GroupMember> member,
+            boolean isShared,
+            Map<String, Integer> sizes) {}
 
-    private record FindStanding(Group.Id id, String member) implements RowLookup<Topics, Standing> {
+    private record FindStanding(Group.Id id, String member, List<String> topics)
+            implements RowLookup<Topics, Standing> {
         @Override
         public Standing read(Topics rows, Moment now) {
             Group group = rows.readers.group(id);
-            return new Standing(group, rows.readers.member(group, member), group.isShared(rows));
+            Map<String, Integer> sizes = new TreeMap<>();
+            for (String name : topics) {
+                rows.topics
+                        .find(new Topic.Id(id.tenant(), name))
+                        .filter(rows.spreads::isHome)
+                        .ifPresent(topic -> sizes.put(name, topic.terms().partitions()));
+            }
+            return new Standing(
+                    group, rows.readers.member(group, member), group.isShared(rows), sizes);
         }
     }
 
-    private Poll(PollRequest request, PollSource source, Logs logs, long nowNanos) {
+    private Poll(PollRequest request, PollSource source, Logs logs, Request client) {
         this.request = request;
+        this.client = client;
         this.source = source;
         this.logs = logs;
         this.coordinator = logs.of(request.group().group());
-        this.handout = new Handout(request);
-        this.nowNanos = nowNanos;
-        this.waitNanos = request.waitNanos();
+        this.handout = new Handout(request, client.writes(FORMAT));
+        this.nowNanos = client.timeNanos();
+        this.endNanos = nowNanos + request.waitNanos();
     }
 
     public static Plan<Topics> plan(
-            PollRequest request, PollSource source, SpreadTopics spread, long nowNanos) {
+            PollRequest request, PollSource source, SpreadTopics spread, Request client) {
         return count ->
-                new Poll(
-                                request,
-                                source,
-                                new Logs(request.group().tenant(), count, spread),
-                                nowNanos)
-                        .round();
+                request.share() != Sharing.PARTITIONS && !client.writes(FORMAT)
+                        ? new Plan.Done<>(FormatFeature.TOO_NEW)
+                        : new Poll(
+                                        request,
+                                        source,
+                                        new Logs(request.group().tenant(), count, spread),
+                                        client)
+                                .round();
     }
 
     private Plan.Step<Topics> round() {
-        if (++rounds > ROUNDS_MAX) {
+        if (++rounds > ROUNDS_MAX || client.isAbandoned()) {
             return done();
         }
+        nowNanos = Math.max(nowNanos, client.timeNanos());
         List<String> remote =
                 request.sorted().stream().filter(topic -> logs.of(topic) != coordinator).toList();
         return logs.lookUp(
@@ -112,11 +142,21 @@ public final class Poll {
         return logs.lookUp(
                 List.of(request.group()),
                 Group.Id::group,
-                id -> new FindStanding(id, request.member()),
-                found -> attend(found.get(0), request.join(sizes)));
+                id -> new FindStanding(id, request.member(), request.sorted()),
+                found -> attend(found.get(0), sizes));
     }
 
-    private Plan.Step<Topics> attend(Standing standing, Join join) {
+    private Plan.Step<Topics> attend(Standing standing, Map<String, Integer> remote) {
+        Map<String, Integer> sizes = new TreeMap<>(remote);
+        sizes.putAll(standing.sizes);
+        for (String topic : request.sorted()) {
+            if (!sizes.containsKey(topic)) {
+                return new Plan.Done<>(
+                        Answer.rejected(
+                                QueueRejection.TOPIC_NOT_FOUND, out -> out.text("topic", topic)));
+            }
+        }
+        Join join = request.join(remote);
         if (hasJoined && standing.member.filter(one -> !request.isLike(one)).isPresent()) {
             return new Plan.Done<>(Answer.rejected(QueueRejection.MEMBER_DOUBLED));
         }
@@ -134,7 +174,7 @@ public final class Poll {
                     coordinator, beat, answer -> unlessFailed(answer, this::round));
         }
         boolean isStable = standing.group.state().phase() == Group.Phase.STABLE;
-        own = isStable ? Assignment.assigned(member.get().assignment()).all() : List.of();
+        own = isStable ? lanes(member.get(), sizes) : List.of();
         Map<Integer, List<Broker.NamedPartition>> lanes = logs.split(own, lane -> lane);
         List<Integer> order = new ArrayList<>(lanes.keySet());
         // Polls begin with different logs, so that a busy one does not starve the others.
@@ -142,7 +182,24 @@ public final class Poll {
         lanes.putIfAbsent(coordinator, List.of());
         hasOffered = false;
         return collect(
-                new PollSource.Assignment(standing.group, lanes, nowNanos), order.iterator());
+                new PollSource.Assignment(standing.group, lanes, request.share(), nowNanos),
+                order.iterator());
+    }
+
+    private List<Broker.NamedPartition> lanes(GroupMember member, Map<String, Integer> sizes) {
+        if (request.share() == Sharing.PARTITIONS) {
+            return Assignment.assigned(member.assignment()).all();
+        }
+        List<Broker.NamedPartition> all = new ArrayList<>();
+        sizes.forEach(
+                (topic, count) ->
+                        IntStream.range(0, count)
+                                .forEach(
+                                        partition ->
+                                                all.add(
+                                                        new Broker.NamedPartition(
+                                                                topic, partition))));
+        return all;
     }
 
     private Plan.Step<Topics> collect(PollSource.Assignment assignment, Iterator<Integer> rest) {
@@ -151,11 +208,40 @@ public final class Poll {
         }
         int log = rest.next();
         Supplier<Plan.Step<Topics>> take = () -> take(log, () -> collect(assignment, rest));
-        return source.collect(assignment, log, handout, answer -> unlessFailed(answer, take));
+        Supplier<Plan.Step<Topics>> offer =
+                () ->
+                        source.collect(
+                                assignment, log, handout, answer -> unlessFailed(answer, take));
+        return request.share() == Sharing.KEYS ? noteKeys(assignment, log, offer) : offer.get();
+    }
+
+    private Plan.Step<Topics> noteKeys(
+            PollSource.Assignment assignment, int log, Supplier<Plan.Step<Topics>> then) {
+        List<NoteKeys.Window> windows = new ArrayList<>();
+        Supplier<Plan.Step<Topics>> note =
+                () -> {
+                    if (windows.isEmpty()) {
+                        return then.get();
+                    }
+                    hasOffered = true;
+                    return new Plan.Submit<>(
+                            log,
+                            new NoteKeys(request.group(), log == coordinator, windows),
+                            answer -> unlessFailed(answer, then));
+                };
+        return source.readKeys(
+                assignment,
+                log,
+                handout.room(),
+                windows::addAll,
+                answer -> unlessFailed(answer, note));
     }
 
     private Plan.Step<Topics> take(int log, Supplier<Plan.Step<Topics>> then) {
         Optional<Take> take = handout.take(log == coordinator ? request.member() : "");
+        if (client.isAbandoned()) {
+            return done();
+        }
         if (take.isEmpty()) {
             return then.get();
         }
@@ -176,17 +262,16 @@ public final class Poll {
         if (hasOffered) {
             return round();
         }
-        if (waitNanos <= 0) {
+        if (nowNanos >= endNanos) {
             return done();
         }
-        long sliceNanos = Math.min(waitNanos, SLICE_NANOS);
+        long sliceNanos = Math.min(endNanos - nowNanos, SLICE_NANOS);
         return source.await(
                 assignment,
                 sliceNanos,
                 hasPassed -> {
                     if (hasPassed) {
                         nowNanos += sliceNanos;
-                        waitNanos -= sliceNanos;
                     }
                     hasBeaten = false;
                     return round();

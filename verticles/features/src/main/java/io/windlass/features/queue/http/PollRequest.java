@@ -4,6 +4,7 @@ import io.windlass.features.queue.groups.Join;
 import io.windlass.features.queue.state.Assignment;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.GroupMember;
+import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.TopicSizes;
 import io.windlass.kernel.record.Property;
 import java.util.List;
@@ -44,7 +45,13 @@ public record PollRequest(
                                 "Whether messages are acknowledged on delivery, which"
                                         + " makes delivery at most once.",
                         defaultValue = "false")
-                boolean autoAck) {
+                boolean autoAck,
+        @Property(
+                        value =
+                                "The unit that members share out. With keys, each key"
+                                        + " keeps its order.",
+                        defaultValue = "partitions")
+                Sharing share) {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
@@ -62,7 +69,13 @@ public record PollRequest(
     /** The command that makes it a member; see {@link TopicSizes} for {@code sizes}. */
     Join join(Map<String, Integer> sizes) {
         return new Join(
-                group, member, true, member, TIMES, "", TopicSizes.protocols(sorted(), sizes));
+                group,
+                member,
+                true,
+                member,
+                TIMES,
+                "",
+                TopicSizes.protocols(sorted(), share, sizes));
     }
 
     public List<String> sorted() {
@@ -71,6 +84,8 @@ public record PollRequest(
 
     /** Whether {@code known} is an HTTP member subscribed to exactly these topics. */
     boolean isLike(GroupMember known) {
-        return known.isByHttp() && Assignment.topics(known.metadata("")).equals(sorted());
+        return known.isByHttp()
+                && Sharing.of(known) == share
+                && Assignment.topics(known.metadata("")).equals(sorted());
     }
 }

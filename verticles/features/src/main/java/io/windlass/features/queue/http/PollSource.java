@@ -1,12 +1,15 @@
 package io.windlass.features.queue.http;
 
+import io.windlass.features.queue.groups.NoteKeys;
 import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The store from which a {@link Poll} reads messages. */
@@ -18,7 +21,23 @@ public interface PollSource {
      * @param lanes by log; the coordinator is always among the logs
      */
     record Assignment(
-            Group group, Map<Integer, List<Broker.NamedPartition>> lanes, long nowNanos) {}
+            Group group,
+            Map<Integer, List<Broker.NamedPartition>> lanes,
+            Sharing sharing,
+            long nowNanos) {}
+
+    /**
+     * Reads the keys of new messages in one log, if fewer than {@code wanted} messages are free
+     * there.
+     *
+     * @param receiver takes the windows, if there are any
+     */
+    Plan.Step<Topics> readKeys(
+            Assignment assignment,
+            int log,
+            int wanted,
+            Consumer<List<NoteKeys.Window>> receiver,
+            Function<Answer, Plan.Step<Topics>> then);
 
     /** Offers the next messages of the member's lanes in one log. */
     Plan.Step<Topics> collect(

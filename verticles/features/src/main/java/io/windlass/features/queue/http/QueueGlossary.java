@@ -15,6 +15,7 @@ public final class QueueGlossary {
                     group: The name of the consumer group.
                     headers: The headers, texts by name.
                     key: The key; messages with the same key are in the same partition, in order.
+                    member: The id of a member of the consumer group.
                     messages: The messages in the order of their offsets.
                     next_offset: The offset to read from for the next page.
                     offset: The number of the message in its partition.

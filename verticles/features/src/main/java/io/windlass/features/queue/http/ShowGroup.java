@@ -4,6 +4,7 @@ import io.windlass.features.queue.state.Assignment;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Verb;
@@ -65,7 +66,16 @@ public final class ShowGroup implements Verb.Gathering<Topics> {
             members.add(new GroupState.Reader(name, member.client()));
             Assignment.assigned(member.assignment())
                     .all()
-                    .forEach(lane -> owners.put(lane, Optional.of(name)));
+                    .forEach(
+                            lane ->
+                                    owners.put(
+                                            lane,
+                                            Optional.of(name)
+                                                    .filter(
+                                                            any ->
+                                                                    Sharing.of(member)
+                                                                            == Sharing
+                                                                                    .PARTITIONS)));
         }
     }
 
@@ -113,9 +123,7 @@ public final class ShowGroup implements Verb.Gathering<Topics> {
                                         all.add(
                                                 new Offsets(
                                                         name,
-                                                        rows.readers
-                                                                .progress(group, lane)
-                                                                .committed(),
+                                                        rows.readers.progress(group, lane).done(),
                                                         lane.end())));
             }
             return all;

@@ -55,6 +55,15 @@ public final class TopicEndpoints {
                         ShowPartitions.class,
                         ShowPartitions.Told.class,
                         ShowPartitions::gathering),
+                Endpoints.runs(
+                        RecordEndpoint.delete(
+                                830,
+                                TOPIC + "/messages",
+                                OPERATE,
+                                "Deletes messages, and keeps the topic"),
+                        PurgeRequest.class,
+                        RecordEndpoint.result(PurgeRequest.Purged.class),
+                        (purge, request) -> purge.plan(SpreadTopics.of(request::shared))),
                 send(),
                 read(unpacker),
                 live(unpacker));

@@ -28,8 +28,12 @@ import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.ReaderGroups;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Consumer groups as Kafka's clients see them. */
 public abstract class KafkaGroups implements ReaderGroups<Topics> {
@@ -95,7 +99,8 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
             Group group = committed.readers.group(id(member.group()));
             Optional<GroupMember> own = committed.readers.member(group, member.id());
             if (own.isEmpty()) {
-                return new Finding.Found<>(Answer.rejected(QueueRejection.MEMBER_UNKNOWN));
+                return new Finding.Found<>(
+                        Answer.rejected(committed.readers.stranger(group, member.id())));
             }
             found.accept(state(committed.readers, group));
             // If another rebalance has started meanwhile, reply with the completed generation
@@ -166,19 +171,67 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
     }
 
     @Override
-    public Plan<Topics> commit(MemberId member, List<Committed> offsets) {
-        List<SetOffsets.Offset> all = new ArrayList<>();
-        for (Committed one : offsets) {
-            all.add(
-                    new SetOffsets.Offset(
-                            one.lane().topic(), one.lane().partition(), one.offset(), one.note()));
-        }
+    public Plan<Topics> commit(
+            MemberId member, List<Committed> offsets, Consumer<List<Refusal>> refusals) {
+        List<SetOffsets.Offset> all = offsets.stream().map(SetOffsets.Offset::of).toList();
         Group.Id group = id(member.group());
-        return GroupPlans.commit(
+        return GroupPlans.commitEach(
                 member.generation() < 0
                         ? SetOffsets.byOutsider(group, all)
                         : new SetOffsets(group, member.id(), member.generation(), all),
-                spread());
+                spread(),
+                refusals);
+    }
+
+    @Override
+    public Plan<Topics> forget(
+            GroupId group, List<Broker.NamedPartition> lanes, Consumer<List<Refusal>> refusals) {
+        return count -> {
+            Logs logs = new Logs(group.tenant(), count, spread());
+            return logs.lookUp(
+                    List.of(id(group)),
+                    Group.Id::group,
+                    FindGroup::new,
+                    found ->
+                            found.get(0)
+                                    .map(state -> forget(logs, state, lanes, refusals))
+                                    .orElseGet(
+                                            () ->
+                                                    new Plan.Done<>(
+                                                            Answer.rejected(
+                                                                    QueueRejection
+                                                                            .GROUP_NOT_FOUND))));
+        };
+    }
+
+    private static Plan.Step<Topics> forget(
+            Logs logs,
+            GroupState group,
+            List<Broker.NamedPartition> lanes,
+            Consumer<List<Refusal>> refusals) {
+        if (!group.members().isEmpty() && !group.type().equals(CONSUMER)) {
+            return new Plan.Done<>(Answer.rejected(QueueRejection.GROUP_HAS_MEMBERS));
+        }
+        Set<String> read =
+                group.members().stream()
+                        .flatMap(one -> Assignment.topics(Bytes.of(one.metadata())).stream())
+                        .collect(Collectors.toSet());
+        // A subscription is unknown until the group has chosen its protocol.
+        boolean isUnknown =
+                group.members().stream().anyMatch(one -> !one.metadata().hasRemaining());
+        Map<Boolean, List<Broker.NamedPartition>> byUse =
+                lanes.stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        lane -> isUnknown || read.contains(lane.topic())));
+        Stream<Refusal> used =
+                byUse.get(true).stream()
+                        .map(lane -> new Refusal(lane, QueueRejection.GROUP_SUBSCRIBED.code()));
+        return GroupPlans.forget(
+                logs,
+                new Group.Id(logs.tenant(), group.name()),
+                byUse.get(false),
+                missing -> refusals.accept(Stream.concat(used, missing.stream()).toList()));
     }
 
     @Override

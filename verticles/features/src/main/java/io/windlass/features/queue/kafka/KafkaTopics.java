@@ -4,16 +4,21 @@ import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.TopicSetting;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.AllTopics;
 import io.windlass.features.queue.topics.ConfiguredTopic;
+import io.windlass.features.queue.topics.DeleteMessages;
 import io.windlass.features.queue.topics.RemoveTopic;
 import io.windlass.features.queue.topics.TopicChange;
 import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.TopicCatalog;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -85,5 +90,46 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
                 new Plan.Execute<>(
                         TopicPlans.remove(new RemoveTopic(new Topic.Id(tenant, topic))),
                         Plan.Done::new);
+    }
+
+    @Override
+    public Plan<Topics> deleteMessages(int tenant, String topic, int partition, long offset) {
+        return count ->
+                new DeleteMessages(
+                                new Topic.Id(tenant, topic),
+                                partition,
+                                offset,
+                                false,
+                                Optional.empty())
+                        .run(spread());
+    }
+
+    @Override
+    public Plan<Topics> sizes(int tenant, Consumer<List<Size>> receiver) {
+        return count ->
+                new Logs(tenant, count)
+                        .readAll(
+                                new AllSizes(tenant),
+                                found ->
+                                        Logs.tell(
+                                                receiver,
+                                                found.stream().flatMap(List::stream).toList()));
+    }
+
+    private record AllSizes(int tenant) implements RowLookup<Topics, List<Size>> {
+        @Override
+        public List<Size> read(Topics rows, Moment now) {
+            List<Size> sizes = new ArrayList<>();
+            for (Topic topic : rows.topicsHere(tenant)) {
+                for (TopicPartition lane : rows.lanesHere(topic)) {
+                    sizes.add(
+                            new Size(
+                                    topic.id().topic(),
+                                    lane.id().partition(),
+                                    Math.max(0, lane.bytes())));
+                }
+            }
+            return sizes;
+        }
     }
 }

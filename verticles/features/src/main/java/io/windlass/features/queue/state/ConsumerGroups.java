@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The consumer groups, their members and their progress. */
@@ -22,6 +23,7 @@ public final class ConsumerGroups {
     public final Records<Group.Id, Group> groups;
     public final Records<GroupMember.Id, GroupMember> members;
     public final Records<Progress.Id, Progress> progress;
+    public final Records<Progress.Id, OpenKeys> openKeys;
     public final SortedRecords<Group> byNumber;
     public final SortedRecords<Group> byDeadline;
     public final SortedRecords<GroupMember> membersByEnd;
@@ -29,6 +31,7 @@ public final class ConsumerGroups {
     public final SortedRecords<Progress> progressByDeath;
     public final LongPolls<Integer, Group> arrivals = new LongPolls<>(Group::number);
 
+    public final LongPolls<Progress.Id, Progress> moves = new LongPolls<>(Progress::id);
     private final Topics topics;
 
     ConsumerGroups(TableSource source, Topics topics) {
@@ -36,12 +39,14 @@ public final class ConsumerGroups {
         this.groups = Group.ROWS.in(source);
         this.members = GroupMember.ROWS.in(source);
         this.progress = Progress.ROWS.in(source);
+        this.openKeys = OpenKeys.ROWS.in(source);
         this.byNumber = groups.sortedBy(Group::number);
         this.byDeadline = groups.sortedBy(group -> group.state().deadlineAtNanos());
         this.membersByEnd = members.sortedBy(GroupMember::endsAtNanos);
         this.progressByGroup = progress.sortedBy(one -> one.id().group().high());
         this.progressByDeath = progress.sortedBy(Progress::deadAtNanos);
         groups.follow(arrivals);
+        progress.follow(moves);
     }
 
     /** The group with this name, or a new one that is not stored yet. */
@@ -68,6 +73,58 @@ public final class ConsumerGroups {
 
     public Stream<GroupMember> members(Group group) {
         return group.members().stream().map(id -> member(group, id).orElseThrow());
+    }
+
+    /** The other member that has the {@code group.instance.id} of the member {@code id}. */
+    public Optional<GroupMember> twin(Group group, String id) {
+        Optional<String> instance = ReaderGroups.instance(id);
+        return group.members().stream()
+                .filter(
+                        other ->
+                                instance.isPresent()
+                                        && !other.equals(id)
+                                        && ReaderGroups.instance(other).equals(instance))
+                .flatMap(other -> member(group, other).stream())
+                .filter(other -> !other.isByHttp())
+                .findFirst();
+    }
+
+    /** The refusal of an id that no member has. */
+    public QueueRejection stranger(Group group, String id) {
+        return twin(group, id).isPresent()
+                ? QueueRejection.MEMBER_FENCED
+                : QueueRejection.MEMBER_UNKNOWN;
+    }
+
+    /** Gives a member the place of another, without a rebalance. */
+    public void replace(Group group, String old, GroupMember member) {
+        UnaryOperator<String> renamed = id -> id.equals(old) ? member.id().member() : id;
+        members.remove(new GroupMember.Id(group.number(), old));
+        members.put(member);
+        Group.State state = group.state();
+        put(
+                group.withMembers(group.members().stream().map(renamed).toList())
+                        .with(
+                                new Group.State(
+                                        state.generation(),
+                                        state.phase(),
+                                        state.type(),
+                                        state.protocol(),
+                                        renamed.apply(state.leader()),
+                                        state.deadlineAtNanos(),
+                                        state.topicChanges())));
+    }
+
+    public OpenKeys keys(Progress.Id id) {
+        return openKeys.find(id).orElseGet(() -> new OpenKeys(id, List.of()));
+    }
+
+    /** Removes a progress, which must exist. */
+    public void forget(Progress.Id id) {
+        progress.remove(id);
+        if (openKeys.contains(id)) {
+            openKeys.remove(id);
+        }
     }
 
     /** Adds or updates {@code member} and starts a rebalance. */

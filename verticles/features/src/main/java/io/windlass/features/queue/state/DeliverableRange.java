@@ -24,7 +24,7 @@ public record DeliverableRange(
         List<DeliverableRange> all = new ArrayList<>();
         TopicPartition.Id lane = progress.id().lane();
         for (Span span : progress.spans()) {
-            if (span.visibleAtNanos() <= nowNanos && !span.isLast()) {
+            if (span.isVisible(nowNanos)) {
                 all.add(
                         new DeliverableRange(
                                 topic, lane, span.from(), span.to(), Optional.of(span)));

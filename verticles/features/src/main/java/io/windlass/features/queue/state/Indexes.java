@@ -149,7 +149,8 @@ public final class Indexes {
     }
 
     private static StoredIndex begin(TopicPartition lane, List<BatchLocation> places) {
-        int trimmed = (int) places.stream().filter(place -> place.offset() < lane.start()).count();
+        int trimmed =
+                (int) places.stream().filter(place -> place.offset() <= lane.start()).count() - 1;
         long bytes = places.stream().limit(trimmed).mapToLong(BatchLocation::bytes).sum();
         return new StoredIndex(lane.id(), places.get(trimmed), bytes, List.of());
     }
@@ -163,6 +164,28 @@ public final class Indexes {
         lanes.put(
                 lane.trimmed(lane.firstPage(), expiry.first().offset(), expiry.bytes())
                         .with(lane.keeping(), expiry.first()));
+    }
+
+    /** Whether the batch with {@code offset} is in the stored part. */
+    public boolean isStored(TopicPartition lane, long offset) {
+        return stored.find(lane.id()).filter(index -> offset < index.newest().end()).isPresent();
+    }
+
+    /** The expiry of the whole stored part, if there is one. */
+    public Optional<LaneIndex.Expiry> allStored(TopicPartition lane) {
+        return stored.find(lane.id())
+                .map(
+                        index ->
+                                new LaneIndex.Expiry(
+                                        places(lane, lane.firstPage()).at(0),
+                                        index.roots().stream().mapToLong(IndexNode::bytes).sum()
+                                                - index.trimmedBytes()));
+    }
+
+    /** The first offset of the batch in memory that holds {@code offset}. */
+    long batchStart(TopicPartition lane, long offset) {
+        BatchLocations places = places(lane, pageHolding(lane, offset));
+        return places.offset(places.holding(offset));
     }
 
     /** Removes the row of a batch that was delayed. */

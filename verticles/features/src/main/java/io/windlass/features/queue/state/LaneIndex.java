@@ -95,13 +95,29 @@ public final class LaneIndex {
                 place -> {
                     boolean goes =
                             place.offset() < index.newest().end()
-                                    && (place.offset() < lane.start()
+                                    && (place.offset() < index.oldest().offset()
                                             || place.timeNanos() + keeping.nanos() <= nowNanos
                                             || left[0] > keeping.bytes());
                     left[0] -= goes ? place.bytes() : 0;
                     return goes || !first.add(place);
                 });
         return new Expiry(first.get(0), all - left[0] - index.trimmedBytes());
+    }
+
+    /**
+     * The expiry of the batches before the one with {@code offset}, which is in the stored part.
+     */
+    public Expiry before(IndexNode.Reader reader, long offset) {
+        long[] bytes = {-stored.orElseThrow().trimmedBytes()};
+        Predicate<IndexNode> isGone =
+                node -> {
+                    bytes[0] += node.end() <= offset ? node.bytes() : 0;
+                    return node.end() <= offset;
+                };
+        List<BatchLocation> met = new ArrayList<>();
+        walk(reader, isGone, 0, place -> place.offset() <= offset && met.add(place));
+        BatchLocation first = met.remove(met.size() - 1);
+        return new Expiry(first, bytes[0] + met.stream().mapToLong(BatchLocation::bytes).sum());
     }
 
     private void walk(

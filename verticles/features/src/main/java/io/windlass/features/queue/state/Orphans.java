@@ -28,6 +28,7 @@ public record Orphans(
         remove(state.producers, producers);
         remove(state.deadLetters.all, letters);
         remove(state.readers.progress, progress);
+        remove(state.readers.openKeys, progress);
     }
 
     private static <K> void remove(Records<K, ?> rows, List<K> keys) {

@@ -63,6 +63,16 @@ public record Progress(
                 .with(offset, back);
     }
 
+    /** Returns a copy that shows a negative offset as committed, and goes on at its position. */
+    public Progress showing(long offset) {
+        return new Progress(id, group, offset, next, note, deadAtNanos, spans);
+    }
+
+    /** The committed offset, or the position if a negative one was committed. */
+    public long done() {
+        return committed < 0 ? next : committed;
+    }
+
     /** The number of further messages that may be unacknowledged. */
     public int room() {
         long open = spans.stream().mapToLong(Span::count).sum();

@@ -29,6 +29,10 @@ public enum QueueRejection implements Rejection {
             422,
             Retry.NEVER,
             "The offset is out of range: it is beyond the end of the partition"),
+    /** Only compaction removes messages of the topic. */
+    TOPIC_ONLY_COMPACTED(
+            1_841, 409, Retry.NEVER, "The topic is only compacted: add delete to cleanup.policy"),
+
     /** A producer with the same id has a newer epoch. */
     PRODUCER_FENCED(1_806, 409, Retry.NEVER, "The producer is fenced by a newer epoch"),
     /** The producer's sequence number is out of order. */
@@ -41,6 +45,12 @@ public enum QueueRejection implements Rejection {
     GROUP_FULL(1_810, 409, Retry.LATER, "The consumer group has reached its maximum size"),
     /** The member never joined, or its session expired. */
     MEMBER_UNKNOWN(1_811, 404, Retry.SAME_ID, "The member is unknown to the consumer group"),
+    /** Another process has taken the place of a static member. */
+    MEMBER_FENCED(1_842, 409, Retry.NEVER, "Another consumer has the same group.instance.id"),
+
+    /** The offsets of a topic stay while a member reads it. */
+    GROUP_SUBSCRIBED(1_843, 409, Retry.LATER, "A member of the consumer group reads the topic"),
+
     /** The member has no protocol in common with the group. */
     PROTOCOL_DIFFERS(
             1_812, 409, Retry.NEVER, "The consumer group uses a different assignment strategy"),

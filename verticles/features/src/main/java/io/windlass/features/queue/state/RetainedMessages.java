@@ -20,6 +20,7 @@ public final class RetainedMessages {
     /** The retained part of a lane. */
     private static final class Retained {
         private final long start;
+        private final boolean isEmpty;
 
         /** No batch is in an earlier event. An earlier topic of the same name ends before it. */
         private long since = Long.MAX_VALUE;
@@ -27,8 +28,9 @@ public final class RetainedMessages {
         /** Whether the stored part of the index has delayed batches, which have no rows. */
         private boolean hasDelayed;
 
-        Retained(long start) {
-            this.start = start;
+        Retained(TopicPartition lane) {
+            this.start = lane.start();
+            this.isEmpty = lane.isEmpty();
         }
     }
 
@@ -39,7 +41,7 @@ public final class RetainedMessages {
                 cut,
                 lane -> {
                     if (!lane.keeping().isDeleted()) {
-                        lanes.put(lane.id(), new Retained(lane.start()));
+                        lanes.put(lane.id(), new Retained(lane));
                     }
                 });
         Delayed.ROWS.forEach(
@@ -123,8 +125,11 @@ public final class RetainedMessages {
     private static void forEachIn(
             IndexPage page, Retained lane, BiConsumer<Retained, EventRange> reader) {
         long previous = 0;
+        // After a deletion of messages the lane can start within a batch.
+        long first =
+                lane.isEmpty ? lane.start : page.places().offset(page.places().holding(lane.start));
         for (BatchLocation place : page.places().all()) {
-            if (place.offset() >= lane.start) {
+            if (place.offset() >= first) {
                 reader.accept(lane, EventRanges.of(place, previous));
             }
             previous = place.sequence();

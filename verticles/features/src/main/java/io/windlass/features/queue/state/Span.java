@@ -39,6 +39,11 @@ public record Span(
         return new Span(from, to, more, visibleNanos, more >= deliveriesMax, isBack);
     }
 
+    /** Whether a poll may deliver the messages. */
+    boolean isVisible(long nowNanos) {
+        return visibleAtNanos <= nowNanos && !isLast;
+    }
+
     /** Whether the last delivery has timed out. */
     public boolean isDead(long nowNanos) {
         return isLast && visibleAtNanos <= nowNanos;

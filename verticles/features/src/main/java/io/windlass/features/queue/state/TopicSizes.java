@@ -16,9 +16,9 @@ public final class TopicSizes {
 
     /** The protocols of a member by HTTP; {@code topics} are sorted. */
     public static List<GroupMember.Protocol> protocols(
-            List<String> topics, Map<String, Integer> sizes) {
+            List<String> topics, Sharing sharing, Map<String, Integer> sizes) {
         GroupMember.Protocol subscription =
-                new GroupMember.Protocol("", Assignment.subscription(topics));
+                new GroupMember.Protocol(sharing.protocol(), Assignment.subscription(topics));
         if (sizes.isEmpty()) {
             return List.of(subscription);
         }

@@ -29,7 +29,9 @@ public final class Topics {
                                     StoredIndex.ROWS,
                                     IdWindow.ROWS,
                                     UsedId.ROWS,
-                                    TopicConfigs.ROWS),
+                                    TopicConfigs.ROWS,
+                                    OpenKeys.ROWS,
+                                    Purge.ROWS),
                             Spreads.TABLES,
                             TimeBounds.TABLES)
                     .flatMap(List::stream)
@@ -55,6 +57,7 @@ public final class Topics {
     public final MessageIds messageIds;
     public final Spreads spreads;
     public final TopicConfigs configs;
+    public final Records<TopicPartition.Id, Purge> purges;
     public final TimeBounds timestamps;
     public final OrphanSearch orphans = new OrphanSearch(this);
 
@@ -73,6 +76,7 @@ public final class Topics {
         this.pages = indexes.pages;
         this.messageIds = new MessageIds(source, this);
         this.spreads = new Spreads(source, this);
+        this.purges = Purge.ROWS.in(source);
         this.configs = new TopicConfigs(source);
         this.timestamps = new TimeBounds(source, this);
         this.producers = Producer.ROWS.in(source);
@@ -141,6 +145,9 @@ public final class Topics {
         used(Counter.CHANGES, next(Counter.CHANGES));
         for (TopicPartition lane : lanes(topic).toList()) {
             timestamps.remove(lane.id());
+            if (purges.contains(lane.id())) {
+                purges.remove(lane.id());
+            }
             if (lane.isEmpty()) {
                 IndexPage.Id last = IndexPage.Id.of(lane.id(), lane.lastPage());
                 if (pages.contains(last)) {
@@ -155,9 +162,7 @@ public final class Topics {
 
     /** The committed topics of a tenant whose home this log is. */
     public List<Topic> topics(int tenant) {
-        return byNumber.between(0, Integer.MAX_VALUE, Integer.MAX_VALUE).stream()
-                .filter(topic -> topic.id().tenant() == tenant && spreads.isHome(topic))
-                .toList();
+        return topicsHere(tenant).stream().filter(spreads::isHome).toList();
     }
 
     /** The delivery limit of a topic. */
@@ -275,6 +280,29 @@ public final class Topics {
         } else {
             lanes.put(left.with(left.keeping(), indexes.oldest(left)));
         }
+    }
+
+    /**
+     * Removes the messages before {@code offset}. The batch that holds it stays whole, and the lane
+     * then starts within it.
+     *
+     * @param stored what goes of the stored part of the index, if the lane has one
+     */
+    public void deleteBefore(TopicPartition lane, long offset, Optional<LaneIndex.Expiry> stored) {
+        stored.ifPresent(expiry -> indexes.trim(lane, expiry));
+        TopicPartition left = lane(lane.id()).orElseThrow();
+        if (!indexes.isStored(left)) {
+            trim(left, offset == left.end() ? offset : indexes.batchStart(left, offset));
+            left = lane(lane.id()).orElseThrow();
+        }
+        lanes.put(left.trimmed(left.firstPage(), offset, 0));
+    }
+
+    /** All committed topics of a tenant of which this log has a copy. */
+    public List<Topic> topicsHere(int tenant) {
+        return byNumber.between(0, Integer.MAX_VALUE, Integer.MAX_VALUE).stream()
+                .filter(topic -> topic.id().tenant() == tenant)
+                .toList();
     }
 
     private TopicPartition withoutOldest(TopicPartition lane) {

@@ -25,6 +25,12 @@ public record Deliver(Delayed.Id id) implements FreeingCommand {
         long offset =
                 state.lane(found.get().lane())
                         .filter(lane -> !lane.keeping().isDeleted())
+                        .filter(
+                                lane ->
+                                        state.purges
+                                                .find(lane.id())
+                                                .filter(purge -> purge.sequence() > id.sequence())
+                                                .isEmpty())
                         .map(TopicPartition::end)
                         .orElse(Delivered.NOWHERE);
         return Outcome.logged(new Delivered(this, offset));

@@ -13,7 +13,7 @@ import io.windlass.kernel.rule.Moment;
 /**
  * A delayed message became due.
  *
- * @param offset its offset, or {@link #NOWHERE} if its topic was deleted
+ * @param offset its offset, or {@link #NOWHERE} if its topic was deleted or purged
  */
 @Message(value = 0x0885, format = 2)
 public record Delivered(Deliver cause, long offset) implements QueueEvent {

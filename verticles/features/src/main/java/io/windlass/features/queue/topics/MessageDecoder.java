@@ -106,18 +106,29 @@ public final class MessageDecoder {
         Batch batch = log.batch(place);
         long end = place.offset() + batch.count();
         workLeft -= BATCH_WORK + batch.size();
+        long[] next = {offset};
+        Visitor noting =
+                (at, message) -> {
+                    next[0] = at + 1;
+                    return visitor.take(at, message);
+                };
         try (RecordBatchReader records = new RecordBatchReader(batch, unpacker)) {
             try {
                 for (long at = place.offset(); at < offset; at++) {
                     records.next();
                     records.skip();
                 }
-                return visit(records, offset, end, visitor);
+                return visit(records, offset, end, noting);
             } finally {
                 workLeft -= records.position();
             }
-        } catch (BatchException damaged) {
-            return end;
+        } catch (BatchException unreadable) {
+            if (!unreadable.isTooLarge()) {
+                return end;
+            }
+            // Kafka's clients can read it, so it must not be skipped.
+            reserve(Integer.MAX_VALUE, next[0]);
+            return next[0];
         }
     }
 

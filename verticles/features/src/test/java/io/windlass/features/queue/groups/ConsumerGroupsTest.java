@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ConsumerGroupsTest {
-    private static final Pattern RECEIPT = Pattern.compile("receipt\\W+([a-z0-9-]+)");
+    private static final Pattern RECEIPT = Pattern.compile("receipt\\W+([a-z0-9.-]+)");
 
     private final Shop shop = new Shop();
 

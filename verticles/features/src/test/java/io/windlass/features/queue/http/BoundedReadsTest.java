@@ -84,6 +84,14 @@ class BoundedReadsTest {
         }
     }
 
+    @Test
+    void aSoundBatchThatExpandsBeyondTheLimitIsNeverSkipped() {
+        shop.store("orders", Batches.gzipped(Batches.of(20, 1_000_000, 0), 20));
+        shop.send("orders", "value", "small");
+
+        assertEquals("message-too-large {\"offset\":18}", shop.read("orders", 0, "offset", "18"));
+    }
+
     private static List<Long> offsets(String answer) {
         return Pattern.compile("\"offset\":(\\d+)")
                 .matcher(answer)

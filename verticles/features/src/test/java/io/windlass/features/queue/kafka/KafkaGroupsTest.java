@@ -14,6 +14,7 @@ import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.ReaderGroups;
 import io.windlass.kernel.spi.queue.ReaderGroups.Committed;
 import io.windlass.kernel.spi.queue.ReaderGroups.GroupId;
 import io.windlass.kernel.spi.queue.ReaderGroups.GroupState;
@@ -26,7 +27,11 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KafkaGroupsTest {
     private static final GroupId GROUP = new GroupId(0, "shipping");
@@ -94,11 +99,88 @@ class KafkaGroupsTest {
         assertTrue(broker.append(0, lane, new byte[80]).toString().contains("unsound-batch"));
     }
 
+    @Test
+    void aStaticMemberTakesItsOwnPlaceAndFencesItsEarlierProcess() {
+        String old = ReaderGroups.staticId("pod", new UUID(0, 1).toString());
+        String fresh = ReaderGroups.staticId("pod", new UUID(0, 2).toString());
+        join(old, true);
+        submit(
+                broker.assign(
+                        new MemberId(GROUP, old, 1),
+                        List.of(new MemberState(old, "", BYTES, BYTES))));
+
+        join(fresh, true);
+
+        List<GroupState> told = new ArrayList<>();
+        run.ask(broker.assigned(new MemberId(GROUP, fresh, 1), 0, told::add).question());
+        assertEquals(
+                new GroupState(
+                        "shipping",
+                        "Stable",
+                        1,
+                        "consumer",
+                        "range",
+                        fresh,
+                        List.of(new MemberState(fresh, "client", BYTES, BYTES))),
+                told.get(0));
+        assertEquals("member-fenced", refusal(submit(broker.beat(new MemberId(GROUP, old, 1)))));
+        assertEquals("member-fenced", refusal(commit(old, 1, 7)));
+    }
+
+    @Test
+    void aRebalanceDoesNotWaitForTheEarlierProcessOfAStaticMember() {
+        String fresh = ReaderGroups.staticId("pod", new UUID(0, 2).toString());
+        join(ReaderGroups.staticId("pod", new UUID(0, 1).toString()), true);
+
+        join(fresh, true);
+
+        assertTrue(joined(fresh) > 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1,0", "-2,1", "-7,1"})
+    void aNegativeOffsetComesBackAsItWasAndHttpTakesItAsLatestOrEarliest(long offset, int lag) {
+        queue.call("PUT /v1/topics/{topic}", "topic", "orders");
+        queue.call(
+                "POST /v1/topics/{topic}/messages",
+                "topic",
+                "orders",
+                "messages",
+                List.of(Map.of()));
+
+        commit("", -1, offset);
+
+        assertEquals(offset, committed());
+        assertTrue(
+                queue.call("GET /v1/groups/{group}", "group", "shipping")
+                        .contains("\"lag\":" + lag));
+    }
+
+    @Test
+    void aWrongPartitionDoesNotKeepTheOthersFromBeingCommitted() {
+        queue.call("PUT /v1/topics/{topic}", "topic", "orders");
+        Broker.NamedPartition wrong = new Broker.NamedPartition("orders", 1);
+        List<ReaderGroups.Refusal> refusals = new ArrayList<>();
+
+        Plans.run(
+                broker.commit(
+                        new MemberId(GROUP, "", -1),
+                        List.of(
+                                new Committed(wrong, 3, ""),
+                                new Committed(new Broker.NamedPartition("orders", 0), 7, "")),
+                        refusals::addAll),
+                List.of(run));
+
+        assertEquals(List.of(new ReaderGroups.Refusal(wrong, "partition-not-found")), refusals);
+        assertEquals(7, committed());
+    }
+
     private Answer commit(String member, int generation, long offset) {
         return Plans.run(
                 broker.commit(
                         new MemberId(GROUP, member, generation),
-                        List.of(new Committed(new Broker.NamedPartition("orders", 0), offset, ""))),
+                        List.of(new Committed(new Broker.NamedPartition("orders", 0), offset, "")),
+                        none -> {}),
                 List.of(run));
     }
 

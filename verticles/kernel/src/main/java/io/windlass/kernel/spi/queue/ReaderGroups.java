@@ -65,6 +65,9 @@ public interface ReaderGroups<S> {
     /** A group's committed offset; negative if it has none. */
     record Committed(Broker.NamedPartition lane, long offset, String note) {}
 
+    /** The code with which a request was refused for one of its partitions. */
+    record Refusal(Broker.NamedPartition lane, String code) {}
+
     /** Joins a group, or joins it again. */
     Verb.Intent<S> join(Joining joining);
 
@@ -83,8 +86,15 @@ public interface ReaderGroups<S> {
     /** Removes members from a group. */
     Verb.Intent<S> leave(GroupId group, List<String> members);
 
-    /** Commits a group's offsets. A commit without a generation needs no membership. */
-    Plan<S> commit(MemberId member, List<Committed> offsets);
+    /**
+     * Commits a group's offsets, except those that go to {@code refusals}. A commit without a
+     * generation needs no membership.
+     */
+    Plan<S> commit(MemberId member, List<Committed> offsets, Consumer<List<Refusal>> refusals);
+
+    /** Deletes a group's offsets, except those that go to {@code refusals}. */
+    Plan<S> forget(
+            GroupId group, List<Broker.NamedPartition> lanes, Consumer<List<Refusal>> refusals);
 
     /**
      * Returns a group's committed offsets for {@code lanes}, or for all partitions if it is empty.
@@ -101,12 +111,32 @@ public interface ReaderGroups<S> {
     /** The protocol type of consumer groups. */
     String CONSUMER = "consumer";
 
+    /** The length of a UUID as text. */
+    int UUID_CHARS = 36;
+
     /** An empty buffer. */
     ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     /** The state reported for a group that does not exist. */
     static GroupState missing(String name) {
         return new GroupState(name, "Dead", 0, "", "", "", List.of());
+    }
+
+    /**
+     * The id of a static member, which holds its {@code group.instance.id}.
+     *
+     * @param uuid tells it from earlier members of that instance; 36 characters
+     */
+    static String staticId(String instance, String uuid) {
+        return instance + "#" + uuid;
+    }
+
+    /** The {@code group.instance.id} in a {@link #staticId}; empty for another id. */
+    static Optional<String> instance(String id) {
+        int end = id.length() - UUID_CHARS - 1;
+        return end >= 0 && id.charAt(end) == '#'
+                ? Optional.of(id.substring(0, end))
+                : Optional.empty();
     }
 
     /** Finds a member of {@code group} by id. */

@@ -105,4 +105,16 @@ public interface TopicCatalog<S> {
 
     /** Removes a topic. */
     Plan<S> removeTopic(int tenant, String topic);
+
+    /**
+     * Deletes the messages before an offset, or all for -1. The answer has the member {@code
+     * start_offset}.
+     */
+    Plan<S> deleteMessages(int tenant, String topic, int partition, long offset);
+
+    /** The size of the retained messages of a partition. */
+    record Size(String topic, int partition, long bytes) {}
+
+    /** The sizes of all partitions of a tenant. */
+    Plan<S> sizes(int tenant, Consumer<List<Size>> receiver);
 }

@@ -5,6 +5,7 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.ReaderGroups;
 import io.windlass.kernel.spi.queue.ReaderGroups.Committed;
 import io.windlass.kernel.spi.queue.ReaderGroups.GroupId;
 import io.windlass.kernel.spi.queue.ReaderGroups.GroupState;
@@ -16,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 
 /** Sends Kafka protocol requests from group members that behave correctly only some of the time. */
 final class BrokerContract {
@@ -36,7 +38,7 @@ final class BrokerContract {
         String id = random.nextInt(3) == 0 ? leader : "member" + random.nextInt(3);
         MemberId member = new MemberId(group, id, generation);
         ByteBuffer bytes = ByteBuffer.wrap(new byte[] {(byte) random.nextInt(3)});
-        switch (random.nextInt(12)) {
+        switch (random.nextInt(15)) {
             case 0, 1 -> submit(live, broker.join(joining(member, bytes, random)));
             case 2, 3 ->
                     submit(
@@ -46,12 +48,33 @@ final class BrokerContract {
                                     List.of(new MemberState(id, "", bytes, bytes))));
             case 4 -> submit(live, broker.beat(member));
             case 5 -> submit(live, broker.leave(group, List.of(id, "stranger")));
-            case 6 -> run(live, broker.commit(member, List.of(committed(random))));
+            case 6 -> run(live, broker.commit(member, List.of(committed(random)), none -> {}));
             case 7 -> submit(live, broker.numberProducer(0));
             case 8 -> run(live, broker.removeGroup(group));
             case 9, 10 -> append(broker, live, random);
+            case 11 ->
+                    run(live, broker.forget(group, List.of(committed(random).lane()), none -> {}));
+            case 12 -> run(live, broker.deleteMessages(0, "orders", 0, random.nextInt(9) - 1));
+            case 13 -> restart(broker, live, bytes, random);
             default -> run(live, broker.committed(group, List.of(), offsets -> {}));
         }
+    }
+
+    /** A static member, alone in its group, comes back as another process. */
+    private static <S> void restart(
+            Broker<S> broker, LiveRun<S> live, ByteBuffer bytes, Random random) {
+        GroupId group = new GroupId(0, "static");
+        String id = ReaderGroups.staticId("pod", new UUID(0, random.nextLong()).toString());
+        submit(live, broker.join(joining(new MemberId(group, id, -1), bytes, random)));
+        live.commitAll();
+        List<GroupState> found = new ArrayList<>();
+        run(live, broker.groups(0, List.of(group.group()), found::addAll));
+        found.forEach(
+                one ->
+                        submit(
+                                live,
+                                broker.assign(
+                                        new MemberId(group, id, one.generation()), List.of())));
     }
 
     private static Joining joining(MemberId member, ByteBuffer bytes, Random random) {
@@ -67,7 +90,7 @@ final class BrokerContract {
 
     private static Committed committed(Random random) {
         Broker.NamedPartition lane = new Broker.NamedPartition("orders", random.nextInt(2));
-        return new Committed(lane, random.nextInt(5), "note");
+        return new Committed(lane, random.nextInt(7) - 2, "note");
     }
 
     private static <S> void submit(LiveRun<S> live, Verb.Intent<S> intent) {

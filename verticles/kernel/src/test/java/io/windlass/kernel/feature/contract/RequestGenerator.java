@@ -183,7 +183,7 @@ public final class RequestGenerator {
         }
         return switch (String.valueOf(schema.get("type"))) {
             case "object" -> schema.containsKey("properties") ? values.of(schema) : someTexts();
-            case "array" -> list(schema);
+            case "array" -> list(field, schema);
             case "number" -> isSigned(schema) ? signed(field, schema) : values.of(schema);
             case "boolean", "integer" -> values.of(schema);
             default -> pooled(field);
@@ -199,13 +199,19 @@ public final class RequestGenerator {
         return random.nextBoolean() ? new BigDecimal(field.example()) : values.of(schema);
     }
 
-    private Object list(Map<String, Object> schema) {
+    private Object list(Field<?> field, Map<String, Object> schema) {
         Map<String, Object> last =
                 accepted.isEmpty() ? Map.of() : accepted.get(accepted.size() - 1);
-        return schema.get("items") instanceof Map<?, ?> item
-                        && (item.containsKey("properties") || item.containsKey("oneOf"))
-                ? new SchemaValues(random, last).of(schema)
-                : List.copyOf(examples).subList(0, random.nextInt(examples.size()));
+        if (schema.get("items") instanceof Map<?, ?> item
+                && (item.containsKey("properties") || item.containsKey("oneOf"))) {
+            return new SchemaValues(random, last).of(schema);
+        }
+        // One unknown name can refuse a whole list, so half of them have only their own example.
+        int count = random.nextInt(examples.size());
+        return item(field)
+                .filter(any -> count % 2 == 1)
+                .map(List::of)
+                .orElseGet(() -> List.copyOf(examples).subList(0, count));
     }
 
     private Map<String, Object> someTexts() {
@@ -252,10 +258,13 @@ public final class RequestGenerator {
 
     /** Learns from the example of a list of texts, such as {@code ["one"]}. */
     private void learnItem(Field<?> field) {
-        String example = field.example();
-        if (example.startsWith("[\"") && example.endsWith("\"]")) {
-            examples.add(example.substring(2, example.length() - 2));
-        }
+        item(field).ifPresent(examples::add);
+    }
+
+    private static Optional<String> item(Field<?> field) {
+        return Optional.of(field.example())
+                .filter(example -> example.startsWith("[\"") && example.endsWith("\"]"))
+                .map(example -> example.substring(2, example.length() - 2));
     }
 
     private static boolean isText(Field<?> field) {

@@ -1,0 +1,200 @@
+package io.windlass.server.it.queue;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.base.client.Await;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicCollection;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kafka's admin client against one node with three logs. */
+class KafkaAdminIT {
+    private static RunningServer node;
+    private static Admin admin;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        int port = Launch.freePort();
+        node =
+                Launch.on(directory)
+                        .with("queue.port=" + port)
+                        .with("groups.queue.partitions=3")
+                        .startReady();
+        admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port));
+    }
+
+    @AfterAll
+    static void stop() {
+        admin.close();
+        node.close();
+    }
+
+    @Test
+    void settingsAreChangedOneByOneAndShownWithTheirSource() throws Exception {
+        admin.createTopics(
+                        List.of(
+                                new NewTopic("tuned", 2, (short) 1)
+                                        .configs(Map.of("retention.ms", "90000"))))
+                .all()
+                .get();
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, "tuned");
+        var set =
+                new AlterConfigOp(
+                        new ConfigEntry("retention.bytes", "9"), AlterConfigOp.OpType.SET);
+
+        admin.incrementalAlterConfigs(Map.of(topic, List.of(set))).all().get();
+
+        var config = admin.describeConfigs(List.of(topic)).all().get().get(topic);
+        assertEquals(
+                Map.of("retention.ms", "90000", "retention.bytes", "9"),
+                config.entries().stream()
+                        .filter(one -> !one.isDefault())
+                        .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)));
+        var broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
+        assertEquals(
+                "delete",
+                admin.describeConfigs(List.of(broker))
+                        .all()
+                        .get()
+                        .get(broker)
+                        .get("log.cleanup.policy")
+                        .value());
+    }
+
+    @Test
+    void moreCopiesThanTheNodeMakesAreRefused() {
+        assertRefused(
+                "replication factor can be at most 1",
+                admin.createTopics(List.of(new NewTopic("safe", 1, (short) 3))).all());
+        assertRefused(
+                "min.insync.replicas can be at most 1",
+                admin.createTopics(
+                                List.of(
+                                        new NewTopic("safe", 1, (short) 1)
+                                                .configs(Map.of("min.insync.replicas", "2"))))
+                        .all());
+    }
+
+    @Test
+    void aTopicIsDescribedAndDeletedByItsId() throws Exception {
+        var id =
+                admin.createTopics(List.of(new NewTopic("named", 1, (short) 1)))
+                        .topicId("named")
+                        .get();
+        var ids = TopicCollection.ofTopicIds(List.of(id));
+
+        assertEquals("named", admin.describeTopics(ids).allTopicIds().get().get(id).name());
+        admin.deleteTopics(ids).all().get();
+        node.client().put("/v1/topics/named", "{}").expect(201);
+        assertRefused("UnknownTopicId", admin.deleteTopics(ids).all());
+    }
+
+    @Test
+    void recordsAndOffsetsAreDeleted() throws Exception {
+        var lane = new TopicPartition("cut", 0);
+        node.client().put("/v1/topics/cut", "{}").expect(201);
+        node.client().post("/v1/topics/cut/messages", "{\"messages\":[{},{},{}]}").expect(200);
+        node.client()
+                .post("/v1/groups/cutters/poll", "{\"member\":\"m\",\"topics\":[\"cut\"]}")
+                .expect(200);
+
+        admin.deleteRecords(Map.of(lane, RecordsToDelete.beforeOffset(2))).all().get();
+
+        assertEquals(
+                2,
+                admin.listOffsets(Map.of(lane, OffsetSpec.earliest()))
+                        .all()
+                        .get()
+                        .get(lane)
+                        .offset());
+        assertEquals(
+                2,
+                admin.listOffsets(Map.of(lane, OffsetSpec.maxTimestamp()))
+                        .all()
+                        .get()
+                        .get(lane)
+                        .offset());
+        assertTrue(
+                admin.describeLogDirs(List.of(1))
+                                .allDescriptions()
+                                .get()
+                                .get(1)
+                                .get("queue")
+                                .replicaInfos()
+                                .get(lane)
+                                .size()
+                        > 0);
+        assertRefused(
+                "GroupSubscribedToTopic",
+                admin.deleteConsumerGroupOffsets("cutters", Set.of(lane)).all());
+        node.client().post("/v1/groups/cutters/leave", "{\"member\":\"m\"}").expect(200);
+        admin.deleteConsumerGroupOffsets("cutters", Set.of(lane)).all().get();
+        assertEquals(
+                Map.of(),
+                admin.listConsumerGroupOffsets("cutters").partitionsToOffsetAndMetadata().get());
+    }
+
+    @Test
+    void theClusterHasAnIdAndNeitherAclsNorReassignments() throws Exception {
+        assertTrue(admin.describeCluster().clusterId().get().matches("[0-9a-f]{16}"));
+        assertTrue(admin.describeAcls(AclBindingFilter.ANY).values().get().isEmpty());
+        assertEquals(Map.of(), admin.listPartitionReassignments().reassignments().get());
+    }
+
+    @Test
+    void aLongPollWhoseClientHasLeftTakesNothing() throws Exception {
+        node.client().put("/v1/topics/jobs", "{}").expect(201);
+        String body =
+                "{\"member\":\"m\",\"topics\":[\"jobs\"],\"wait_ms\":20000,\"auto_ack\":true}";
+        try (Socket worker =
+                new Socket(InetAddress.getLoopbackAddress(), node.client().base().getPort())) {
+            String head =
+                    "POST /v1/groups/workers/poll HTTP/1.1\r\nHost: localhost\r\n"
+                            + "Content-Type: application/json\r\nContent-Length: ";
+            worker.getOutputStream()
+                    .write(
+                            (head + body.length() + "\r\n\r\n" + body)
+                                    .getBytes(StandardCharsets.UTF_8));
+            Await.until(() -> node.client().get("/v1/groups/workers").status() == 200);
+            worker.shutdownOutput();
+            assertEquals(-1, worker.getInputStream().read());
+        }
+
+        node.client()
+                .post("/v1/topics/jobs/messages", "{\"messages\":[{\"value\":\"job\"}]}")
+                .expect(200);
+
+        node.client().post("/v1/groups/workers/poll", body).has("/messages/0/value", "job");
+    }
+
+    private static void assertRefused(String words, Future<?> result) {
+        String message = assertThrows(ExecutionException.class, result::get).getMessage();
+        assertTrue(message.contains(words), message);
+    }
+}

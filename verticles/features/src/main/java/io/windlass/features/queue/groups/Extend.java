@@ -1,0 +1,47 @@
+package io.windlass.features.queue.groups;
+
+import io.windlass.features.queue.state.BoundReceipt;
+import io.windlass.features.queue.state.FreeingCommand;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.Receipt;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+
+/** Restarts the visibility timeout of messages for which it has not ended. */
+@Message(value = 0x0834, format = 3)
+public record Extend(Group.Id group, List<BoundReceipt> receipts, long visibleNanos)
+        implements FreeingCommand {
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        if (Logs.areElsewhere(state, group.tenant(), receipts.stream().map(BoundReceipt::lane))) {
+            return Outcome.answered(SharedTable.STALE);
+        }
+        Group found = state.readers.group(group);
+        List<Receipt> valid =
+                BoundReceipt.current(receipts, state, group.tenant()).stream()
+                        .distinct()
+                        .filter(
+                                one ->
+                                        one.progress(state, found)
+                                                .flatMap(
+                                                        known ->
+                                                                known.open(
+                                                                        one.offset(),
+                                                                        one.delivery()))
+                                                .filter(
+                                                        span ->
+                                                                span.visibleAtNanos()
+                                                                        > moment.timeNanos())
+                                                .isPresent())
+                        .toList();
+        Extended event = new Extended(this, valid);
+        return valid.isEmpty()
+                ? Outcome.answered(event.answer(state, moment))
+                : Outcome.logged(event);
+    }
+}
