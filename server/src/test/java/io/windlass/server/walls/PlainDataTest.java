@@ -49,7 +49,8 @@ class PlainDataTest {
     private static final Pattern OUTSIDE =
             Pattern.compile(
                     "java\\.(nio\\.file\\.Files|nio\\.channels\\..*|io\\.\\w*File\\w*"
-                            + "|net\\.(\\w*Socket|Inet\\w*|http\\..*)|lang\\.(Thread|Process\\w*|Runtime))");
+                            + "|net\\.(\\w*Socket|Inet\\w*|http\\..*)"
++ "|lang\\.(Thread|Process\\w*|Runtime))");
 
     private static final JavaClasses CODE =
             new ClassFileImporter()
