@@ -84,28 +84,48 @@ public record ClusterAdmin(
     }
 
     @Override
-    public Future<Answer> remove(String node) {
+    public Future<Answer> remove(String node, boolean isDryRun, boolean isForced) {
         Placement placement = view().placement();
         if (!view().isPlaced()) {
-            return partitions.remove(node).map(numbers -> left(node, numbers));
+            return isDryRun
+                    ? refuse("dry_run", "a dry run of a removal needs peers.replicas")
+                    : partitions.remove(node).map(numbers -> Answer.done(left(node, numbers)));
         }
         if (!placement.nodes().containsKey(node) && !config.peers().names().contains(node)) {
-            return refuse("node must be one of " + String.join(", ", placement.nodes().keySet()));
+            return refuse("node", "node must be one of " + String.join(", ", placement.nodes().keySet()));
         }
-        if (placement.nodesIn(PlacedNode.State.ACTIVE).equals(List.of(node))) {
-            return refuse("node " + node + " is the last one, and cannot be removed");
+        List<String> active = placement.nodesIn(PlacedNode.State.ACTIVE);
+        if (active.equals(List.of(node))) {
+            return refuse("node", "node " + node + " is the last one, and cannot be removed");
         }
-        return edit(
-                now -> Planner.remove(now.placement(), node, now::isUsable),
+        // The copies of a node that is down are lost in any case.
+        if (active.contains(node) && active.size() <= placement.replicas() && view().isUp(node) && !isForced) {
+            return refuse(
+                    "node",
+                    "without node "
+                            + node
+                            + ", partitions would have fewer than their "
+                            + placement.replicas()
+                            + " replicas: add a node first, or send force=true");
+        }
+        Function<ClusterView, Placement> removal =
+                now -> Planner.remove(now.placement(), node, now::isUsable);
+        List<Move> moves = view().moves(removal.apply(view()));
+        Supplier<Answer> answer =
                 () -> {
                     ClusterState state = now();
-                    return left(
-                            node,
+                    List<String> numbers =
                             state.numbers().stream()
                                     .filter(number -> !state.replicas(number).contains(node))
                                     .map(Object::toString)
-                                    .toList());
-                });
+                                    .toList();
+                    return Answer.done(
+                            out -> {
+                                left(node, numbers).write(out);
+                                out.list("moves", ClusterState.moves(moves));
+                            });
+                };
+        return isDryRun ? Future.succeededFuture(answer.get()) : edit(removal, answer);
     }
 
     private ClusterView view() {
@@ -137,15 +157,14 @@ public record ClusterAdmin(
                 out -> out.list("moves", ClusterState.moves(moves)));
     }
 
-    private static Answer left(String node, List<String> numbers) {
-        return Answer.done(
-                out -> {
-                    out.text("node", node);
-                    out.texts("partitions", numbers);
-                });
+    private static Document left(String node, List<String> numbers) {
+        return out -> {
+            out.text("node", node);
+            out.texts("partitions", numbers);
+        };
     }
 
-    private static Future<Answer> refuse(String detail) {
-        return Future.succeededFuture(new Malformed(FieldType.INVALID_FIELD, "node", detail));
+    private static Future<Answer> refuse(String field, String detail) {
+        return Future.succeededFuture(new Malformed(FieldType.INVALID_FIELD, field, detail));
     }
 }

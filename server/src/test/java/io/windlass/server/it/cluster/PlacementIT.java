@@ -1,6 +1,7 @@
 package io.windlass.server.it.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -49,6 +50,10 @@ class PlacementIT {
             pay(nodes, 2, 4);
 
             nodes.client(2).post("/v1/cluster/remove?node=9", "").expect(400);
+            nodes.client(2).post("/v1/cluster/remove?node=1&dryrun=true", "").expect(400);
+            Got preview = nodes.client(2).post("/v1/cluster/remove?node=1&dry_run=true", "");
+            assertEquals(List.of("1", "1"), preview.expect(200).json().findValuesAsText("from"));
+            assertFalse(nodes.cluster(2).path("rebalancing").asBoolean());
             nodes.client(2).post("/v1/cluster/remove?node=1", "").expect(200);
             pay(nodes, 2, 3, 4);
             Await.until(() -> nodes.isRemoved(1));
@@ -58,6 +63,9 @@ class PlacementIT {
             assertEquals(
                     List.of("2", "3", "4"),
                     nodes.cluster(3).path("nodes").findValuesAsText("name"));
+            nodes.client(3).post("/v1/cluster/remove?node=4", "").expect(200);
+            Got tooFew = nodes.client(3).post("/v1/cluster/remove?node=2", "").expect(400);
+            assertTrue(tooFew.body().contains("fewer than their 2 replicas"), tooFew::body);
         }
     }
 
@@ -162,7 +170,11 @@ class PlacementIT {
             nodes.client(1).put("/v1/topics/kept", "{}").expect(201);
             restart(nodes, "systems=wallet");
             Await.until(
-                    () -> nodes.client(1).post("/v1/cluster/remove?node=3", "").status() == 200);
+                    () ->
+                            nodes.client(1)
+                                            .post("/v1/cluster/remove?node=3&force=true", "")
+                                            .status()
+                                    == 200);
             Await.until(
                     () ->
                             nodes.cluster(1)

@@ -66,19 +66,16 @@ public final class PlacedTrails implements Trails {
     private void later(Vertx vertx) {
         vertx.setTimer(
                 TURN_MILLIS,
-                timer ->
+                timer -> {
+                    if (isClosed) { return; }
                         vertx.executeBlocking(this::turn, false)
                                 .onFailure(
                                         problem ->
                                                 LOG.error(
                                                         "histories cannot move: {}",
                                                         problem.toString()))
-                                .onComplete(
-                                        done -> {
-                                            if (!isClosed) {
-                                                later(vertx);
-                                            }
-                                        }));
+                                .onComplete(done -> { if (!isClosed) { later(vertx); } });
+                });
     }
 
     private synchronized Void turn() throws IOException {

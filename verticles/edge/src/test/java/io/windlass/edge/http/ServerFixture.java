@@ -100,7 +100,7 @@ public final class ServerFixture implements AutoCloseable {
                 }
 
                 @Override
-                public Future<Answer> remove(String node) {
+                public Future<Answer> remove(String node, boolean isDryRun, boolean isForced) {
                     return Future.succeededFuture(Answer.done(out -> out.text("node", node)));
                 }
             };

@@ -133,13 +133,13 @@ public final class ClusterView {
         return moves;
     }
 
-    /** The number of partitions with fewer voters that are up than their target has nodes. */
+    /** The number of partitions with fewer voters that are up than they should have. */
     public long underReplicated() {
         return placement.partitions().entrySet().stream()
                 .filter(
                         one ->
                                 replicas(one.getKey()).stream().filter(this::isUp).count()
-                                        < one.getValue().target().size())
+                                        < Math.max(placement.replicas(), one.getValue().target().size()))
                 .count();
     }
 

@@ -51,7 +51,7 @@ final class NodePaths {
                                             + " other nodes")
                             .granted("operate"),
                     path("POST /v1/cluster/remove", "Takes a node out of the cluster")
-                            .needs("node")
+                            .needs("node").may("dry_run", "force")
                             .granted("operate"),
                     path(
                                     "POST /v1/cluster/format",

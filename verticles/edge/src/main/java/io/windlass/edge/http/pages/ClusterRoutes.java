@@ -20,7 +20,7 @@ public interface ClusterRoutes {
                 }
 
                 @Override
-                public Future<Answer> remove(String node) {
+                public Future<Answer> remove(String node, boolean isDryRun, boolean isForced) {
                     return Future.succeededFuture(Answer.done(state()));
                 }
             };
@@ -31,6 +31,10 @@ public interface ClusterRoutes {
     /** Spreads the replicas evenly, or only lists the moves that this takes. */
     Future<Answer> rebalance(boolean isDryRun);
 
-    /** Takes a node out of the cluster; the answer lists the partitions that it has left. */
-    Future<Answer> remove(String node);
+    /**
+     * Takes a node out of the cluster, or only lists the moves that this takes.
+     *
+     * @param isForced whether partitions may be left with fewer replicas than they should have
+     */
+    Future<Answer> remove(String node, boolean isDryRun, boolean isForced);
 }

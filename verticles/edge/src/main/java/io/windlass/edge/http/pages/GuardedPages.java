@@ -61,8 +61,8 @@ record GuardedPages(NodeStatus status, Callers callers) {
         operate(
                 handlers,
                 "remove",
-                request -> status.cluster().remove(request.getParam("node", "")));
-        operate(handlers, "rebalance", request -> RebalancePage.serve(status.cluster(), request));
+                request -> ClusterPages.remove(status.cluster(), request));
+        operate(handlers, "rebalance", request -> ClusterPages.rebalance(status.cluster(), request));
         operate(handlers, "format", request -> status.raiseFormat());
     }
 
