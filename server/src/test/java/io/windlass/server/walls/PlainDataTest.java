@@ -50,7 +50,7 @@ class PlainDataTest {
             Pattern.compile(
                     "java\\.(nio\\.file\\.Files|nio\\.channels\\..*|io\\.\\w*File\\w*"
                             + "|net\\.(\\w*Socket|Inet\\w*|http\\..*)"
-+ "|lang\\.(Thread|Process\\w*|Runtime))");
+                            + "|lang\\.(Thread|Process\\w*|Runtime))");
 
     private static final JavaClasses CODE =
             new ClassFileImporter()

@@ -20,7 +20,7 @@ record Growth(Cluster cluster, Random random, Availability availability, Consume
         say.accept("nodes 4 to 6 are added");
         cluster.run("add", "--nodes", "3");
         order("/v1/cluster/rebalance", 202);
-        
+
         kill(4 + random.nextInt(3));
         kill(1 + random.nextInt(3));
         say.accept(cluster.run("rebalance"));
