@@ -11,7 +11,7 @@ final class LongText implements FieldType<String> {
     /** The largest key or value, in bytes. */
     static final int BYTES_MAX = 1 << 20;
 
-    private static final int CHARS_MAX = BYTES_MAX / 3 * 4 + 4;
+    static final int CHARS_MAX = BYTES_MAX / 3 * 4 + 4;
 
     @Override
     public Read<String> read(String name, Object raw) {

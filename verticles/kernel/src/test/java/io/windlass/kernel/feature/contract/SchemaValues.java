@@ -31,14 +31,8 @@ record SchemaValues(Random random, Map<String, Object> known) {
         return switch (String.valueOf(schema.get("type"))) {
             case "boolean" -> random.nextBoolean();
             case "integer" -> whole(schema);
-            case "number" ->
-                    !schema.containsKey("minimum")
-                            ? BigDecimal.ONE
-                            : new BigDecimal(whole(schema)).add(BigDecimal.valueOf(50, CENTS));
-            case "object" ->
-                    !schema.containsKey("properties")
-                            ? Map.of()
-                            : object((Map<?, ?>) schema.get("properties"), schema.get("required"));
+            case "number" -> new BigDecimal(whole(schema)).add(BigDecimal.valueOf(50, CENTS));
+            case "object" -> object((Map<?, ?>) schema.get("properties"), schema.get("required"));
             case "array" -> list((Map<?, ?>) schema.get("items"));
             default -> text(schema.get("examples"));
         };
