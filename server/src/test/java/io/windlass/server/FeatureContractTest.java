@@ -12,6 +12,7 @@ import io.windlass.server.systems.Features;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -100,7 +101,13 @@ class FeatureContractTest {
                     "CaptureEnded");
 
     /** These need hundreds of batches in one partition; {@code StoredIndexTest} has them. */
-    private static final Set<String> INDEXED = Set.of("IndexStored", "StoredTrimmed");
+    private static final Set<String> INDEXED = Set.of("IndexStored", "StoredTrimmed", "Compacted");
+
+    /** Events of Kafka's transactions, which {@code TransactionsModelTest} meets and replays. */
+    private static final Pattern TRANSACTIONAL =
+            Pattern.compile(
+                    "Transactions?(Initialized|Extended|Ended|Expired)|Markers.*"
+                            + "|ProducerEnlisted|OffsetsStaged|EnlistmentForgotten");
 
     /** These need an upgrade, several logs or a fresh receipt; the tests of the queue have them. */
     private static final Set<String> OF_QUEUE =
@@ -138,6 +145,7 @@ class FeatureContractTest {
                                                     || STRIPED.contains(name)
                                                     || INDEXED.contains(name)
                                                     || OF_QUEUE.contains(name)
+                                                    || TRANSACTIONAL.matcher(name).matches()
                                                     || HELD.contains(name));
                     assertEquals(Set.of(), missing);
                 });

@@ -6,6 +6,7 @@ import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.Courier;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.job.JobRunner;
 import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Reply;
@@ -33,8 +34,11 @@ record Couriers(Life life, List<Feature<?>> features, List<? extends Alignment.P
                         .filter(ChannelFeature.class::isInstance)
                         .map(feature -> courier((ChannelFeature<?>) feature, clock))
                         .toList();
+        List<JobRunner<?>> jobs = new ArrayList<>();
+        features.forEach(feature -> jobs.add(new JobRunner<>(feature, clock, refusal -> {})));
         life.whenCommitted(
                 here -> {
+                    jobs.forEach(runner -> runner.poll(here));
                     couriers.forEach(courier -> courier.accept(here));
                     features.forEach(feature -> submitDue(here, feature, clock.epochNanos()));
                 });

@@ -92,6 +92,8 @@ final class Door<S> {
                     partition ->
                             partition.submit(feature, Upgrading.sometimes(intent.command()), then),
                     onReply);
+        } else if (endpoint.verb() instanceof Verb.Run<S> planned) {
+            run(good(planned.reader().read(request), call), onReply);
         } else if (endpoint.verb() instanceof Verb.Prepare<S> prepare) {
             Plan<S> plan = good(prepare.reader().read(request), call);
             run(plan.begin(lives.size()), Reply.of(Unavailable.FAILED), onReply);
@@ -100,6 +102,10 @@ final class Door<S> {
                     good(((Verb.Ask<S>) endpoint.verb()).reader().read(request), call);
             ask(asking, false, onReply);
         }
+    }
+
+    void run(Plan<S> plan, Consumer<Reply> onReply) {
+        run(plan.begin(lives.size()), Reply.of(Unavailable.FAILED), onReply);
     }
 
     /**

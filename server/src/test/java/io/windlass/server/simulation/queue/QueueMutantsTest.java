@@ -47,9 +47,30 @@ class QueueMutantsTest {
                             "a rewrite drops the oldest retained message",
                             new SourceMutant(
                                     QUEUE + "state/RetainedMessages.java",
-                                    "end > lane.start &&",
-                                    "end > lane.start + 1 &&"),
-                            "liveness"));
+                                    "return end > start",
+                                    "return end > start + 1"),
+                            "liveness"),
+                    new Planted(
+                            "an aborted transaction stays visible",
+                            new SourceMutant(
+                                    QUEUE + "state/Transactions.java",
+                                    "if (!isCommit) {",
+                                    "if (!isCommit && writer.offset < 0) {"),
+                            "state"),
+                    new Planted(
+                            "every transaction is committed",
+                            new SourceMutant(
+                                    QUEUE + "transactions/ParticipantCommand.java",
+                                    "ended.phase() == Transaction.Phase.COMMITTED",
+                                    "ended.phase() != Transaction.Phase.EMPTY"),
+                            "state"),
+                    new Planted(
+                            "compaction takes a message for its own successor",
+                            new SourceMutant(
+                                    QUEUE + "compaction/KeyOffsets.java",
+                                    "> offset + 1;",
+                                    "> offset;"),
+                            "state"));
 
     @TempDir private Path directory;
 

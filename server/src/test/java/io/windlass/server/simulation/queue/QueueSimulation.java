@@ -5,6 +5,7 @@ import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.Members;
+import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.spi.queue.Unpacker;
 import io.windlass.server.simulation.harness.Call;
@@ -34,7 +35,8 @@ import java.util.function.Consumer;
  * One run of one seed with producers of messages, who send again what was not acknowledged, under
  * the accidents of {@link Faults}. In the end each message is where its producer was told, none is
  * there twice, and those of a producer are in their order. In a third of the seeds a busy topic
- * with a short retention shares the log, so that the messages move to kept files.
+ * with a short retention shares the log, so that the messages move to kept files. In half of the
+ * seeds a {@link TransactionalWriter} shares it too.
  */
 final class QueueSimulation {
     private static final int LANES = 3;
@@ -117,6 +119,9 @@ final class QueueSimulation {
             Map<String, Object> clicks = Map.of("topic", "clicks", "retention_bytes", 1L);
             call("PUT /v1/topics/{topic}", clicks, made -> click(CLICKS));
         }
+        Optional<TransactionalWriter> writer =
+                chance.between(0, 1) == 0 ? Optional.of(writer()) : Optional.empty();
+        writer.ifPresent(TransactionalWriter::begin);
         until("a producer still waits", () -> faults.areOver() && producing + busy == 0);
         faults.end();
         node.end(true);
@@ -125,12 +130,73 @@ final class QueueSimulation {
         for (int lane = 0; lane < LANES; lane++) {
             read(lane, 0, new TreeMap<>());
         }
+        writer.ifPresent(one -> readState(0, new TreeMap<>(), one::check));
         until("a partition is not read", () -> busy == 0);
         acknowledged.forEach(
                 (value, place) ->
                         Violation.unless(
                                 place.equals(found.get(value)),
                                 () -> "lost: " + value + " is not at " + place + ": " + found));
+    }
+
+    private TransactionalWriter writer() {
+        return new TransactionalWriter(
+                queue.broker(new NoTables()).orElseThrow(),
+                chance.fork(),
+                (plan, then) -> {
+                    busy++;
+                    new Caller(scheduler, chance, node, drawn.partitions())
+                            .run(
+                                    queue,
+                                    plan,
+                                    answer -> {
+                                        busy--;
+                                        then.accept(answer);
+                                    });
+                },
+                task -> {
+                    busy++;
+                    scheduler.after(
+                            chance.nanos(drawn.faultNanos() / 15),
+                            () -> {
+                                busy--;
+                                task.run();
+                            });
+                });
+    }
+
+    /** Reads the compacted topic into {@code values}, in one page after the other. */
+    private void readState(
+            long offset, Map<String, String> values, Consumer<Map<String, String>> then) {
+        Map<String, Object> wanted =
+                Map.of(
+                        "topic",
+                        TransactionalWriter.TOPIC,
+                        "partition",
+                        "0",
+                        "offset",
+                        Long.toString(offset));
+        call(
+                "GET /v1/topics/{topic}/partitions/{partition}/messages",
+                wanted,
+                page -> {
+                    list(page, "messages")
+                            .forEach(
+                                    message ->
+                                            values.compute(
+                                                    (String) message.get("key"),
+                                                    (key, old) ->
+                                                            message.get("value")
+                                                                            instanceof String value
+                                                                    ? value
+                                                                    : null));
+                    long next = number(page, "next_offset");
+                    if (next > offset) {
+                        readState(next, values, then);
+                    } else {
+                        then.accept(values);
+                    }
+                });
     }
 
     private void until(String late, BooleanSupplier isDone) {

@@ -159,6 +159,33 @@ final class CommitApis<S> {
                 return;
             }
         }
+        if (!asked.requireStable()) {
+            fetch(call, group, lanes, List.of());
+            return;
+        }
+        Told<Broker.NamedPartition> unstable = new Told<>();
+        desk.run(
+                desk.broker().transactions().unstable(group, lanes, unstable),
+                reply ->
+                        call.attempt(
+                                () -> {
+                                    if (reply.isAccepted()) {
+                                        fetch(call, group, lanes, unstable.all());
+                                    } else {
+                                        call.refuse(WireErrors.ofGroup(reply.answer()));
+                                    }
+                                }));
+    }
+
+    /**
+     * Reads the offsets after {@code unstable}, so that those of a transaction that has just ended
+     * are there.
+     */
+    private void fetch(
+            WireCall call,
+            GroupId group,
+            List<Broker.NamedPartition> lanes,
+            List<Broker.NamedPartition> unstable) {
         Told<Committed> found = new Told<>();
         desk.run(
                 desk.broker().committed(group, lanes, found),
@@ -169,7 +196,7 @@ final class CommitApis<S> {
                                 if (error == Errors.NONE) {
                                     call.answer(
                                             new OffsetFetchResponseData()
-                                                    .setTopics(fetched(found.all())));
+                                                    .setTopics(fetched(found.all(), unstable)));
                                 } else {
                                     // The first version has no top-level error field.
                                     call.refuse(error);
@@ -179,7 +206,7 @@ final class CommitApis<S> {
     }
 
     private static List<OffsetFetchResponseData.OffsetFetchResponseTopic> fetched(
-            List<Committed> found) {
+            List<Committed> found, List<Broker.NamedPartition> unstable) {
         Map<String, List<OffsetFetchResponseData.OffsetFetchResponsePartition>> topics =
                 new LinkedHashMap<>();
         for (Committed one : found) {
@@ -187,7 +214,12 @@ final class CommitApis<S> {
                     .add(
                             new OffsetFetchResponseData.OffsetFetchResponsePartition()
                                     .setPartitionIndex(one.lane().partition())
-                                    .setCommittedOffset(one.offset())
+                                    .setErrorCode(
+                                            unstable.contains(one.lane())
+                                                    ? Errors.UNSTABLE_OFFSET_COMMIT.code()
+                                                    : 0)
+                                    .setCommittedOffset(
+                                            unstable.contains(one.lane()) ? -1 : one.offset())
                                     .setMetadata(one.note()));
         }
         return topics.entrySet().stream()

@@ -100,7 +100,7 @@ final class MessageApis<S> {
         }
         Broker.NamedPartition lane = new Broker.NamedPartition(topic, part.index());
         int tenant = call.tenant();
-        return () -> desk.broker().append(tenant, lane, MemberApis.bytes(records.buffer()));
+        return () -> desk.broker().append(tenant, lane, records.buffer());
     }
 
     private static ProduceResponseData produced(ProduceRequestData asked, Iterator<Reply> replies) {
@@ -115,6 +115,7 @@ final class MessageApis<S> {
                                 .setIndex(part.index())
                                 .setErrorCode(WireErrors.of(reply.answer()).code())
                                 .setBaseOffset(AnswerNumbers.of(reply.answer(), "offset"))
+                                .setLogAppendTimeMs(AnswerNumbers.of(reply.answer(), "append_time"))
                                 .setLogStartOffset(0));
             }
             topics.add(
@@ -143,7 +144,8 @@ final class MessageApis<S> {
                 new Broker.FetchLimits(
                         asked.minBytes(),
                         Math.min(asked.maxBytes(), BYTES_MAX),
-                        wait.nanos(waitMillis * NANOS_PER_MILLI, System.nanoTime()));
+                        wait.nanos(waitMillis * NANOS_PER_MILLI, System.nanoTime()),
+                        asked.isolationLevel() != 0);
         Told<Broker.Found> found = new Told<>();
         desk.run(
                 desk.broker().fetch(call.tenant(), wanted, limits, found),
@@ -178,9 +180,9 @@ final class MessageApis<S> {
                 .setPartitionIndex(found.wanted().lane().partition())
                 .setErrorCode(WireErrors.of(found.trouble()).code())
                 .setHighWatermark(found.end())
-                .setLastStableOffset(found.end())
+                .setLastStableOffset(found.stableEnd())
                 .setLogStartOffset(found.start())
                 .setAbortedTransactions(List.of())
-                .setRecords(MemoryRecords.readableRecords(found.batches()));
+                .setRecords(new PiecedResponse.Batches(found.batches()));
     }
 }

@@ -1,6 +1,5 @@
 package io.windlass.edge.kafkawire;
 
-import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
@@ -8,8 +7,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.apache.kafka.common.message.InitProducerIdRequestData;
-import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
@@ -18,9 +15,8 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
 
-/** Finds offsets, and assigns ids to idempotent producers. */
+/** Finds offsets. */
 final class OffsetApis<S> {
     private final Desk<S> desk;
 
@@ -31,8 +27,7 @@ final class OffsetApis<S> {
     List<WireApi> all() {
         return List.of(
                 WireApi.of(ApiKeys.LIST_OFFSETS, 0, 7, Scope.READ, this::list),
-                WireApi.of(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 0, 4, Scope.READ, this::ends),
-                WireApi.of(ApiKeys.INIT_PRODUCER_ID, 0, 4, Scope.WRITE, this::producer));
+                WireApi.of(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 0, 4, Scope.READ, this::ends));
     }
 
     private void list(WireCall call) {
@@ -41,7 +36,8 @@ final class OffsetApis<S> {
         boolean isOldest = call.version() == 0;
         for (var topic : asked.topics()) {
             for (var part : topic.partitions()) {
-                wanted.add(wanted(topic.name(), part.partitionIndex(), part.timestamp()));
+                wanted.add(
+                        wanted(topic.name(), part.partitionIndex(), time(asked, part.timestamp())));
                 if (isOldest) {
                     wanted.add(wanted(topic.name(), part.partitionIndex(), Broker.LATEST));
                 }
@@ -57,6 +53,12 @@ final class OffsetApis<S> {
                                     .toList();
                     call.answer(new ListOffsetsResponseData().setTopics(topics));
                 });
+    }
+
+    private static long time(ListOffsetsRequestData asked, long timestamp) {
+        return timestamp == Broker.LATEST && asked.isolationLevel() != 0
+                ? Broker.STABLE
+                : timestamp;
     }
 
     private static Broker.TimedOffset wanted(String topic, int partition, long time) {
@@ -149,26 +151,5 @@ final class OffsetApis<S> {
                 .setErrorCode(WireErrors.of(found.trouble()).code())
                 .setLeaderEpoch(0)
                 .setEndOffset(found.offset());
-    }
-
-    private void producer(WireCall call) {
-        if (call.data(InitProducerIdRequestData.class).transactionalId() != null) {
-            call.refuse(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
-            return;
-        }
-        desk.submit(
-                desk.broker().numberProducer(call.tenant()),
-                reply ->
-                        call.attempt(
-                                () ->
-                                        call.answer(
-                                                new InitProducerIdResponseData()
-                                                        .setErrorCode(
-                                                                WireErrors.ofGroup(reply.answer())
-                                                                        .code())
-                                                        .setProducerId(
-                                                                AnswerNumbers.of(
-                                                                        reply.answer(), "producer"))
-                                                        .setProducerEpoch((short) 0))));
     }
 }

@@ -2,14 +2,17 @@ package io.windlass.edge.kafkawire;
 
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.spi.queue.Unpacker;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.CompressionType;
 import org.apache.kafka.common.record.RecordBatch;
 import org.apache.kafka.common.utils.BufferSupplier;
+import org.apache.kafka.common.utils.ByteBufferOutputStream;
 import org.apache.kafka.common.utils.ByteUtils;
 
 /** Decompresses records as Kafka's client does: gzip, snappy, lz4 and zstd. */
@@ -22,6 +25,7 @@ public record RecordUnpacker(MemoryPool memory) implements Unpacker {
 
     private static final long SNAPPY_MAGIC = 0x82_53_4E_41_50_50_59_00L;
     private static final int SNAPPY_HEAD = 16;
+    private static final int PACKED_BYTES = 1 << 10;
 
     /** The place of the byte whose bits 4 to 6 give the size of blocks in an LZ4 frame. */
     private static final int LZ4_BLOCK_SIZE = 5;
@@ -37,6 +41,22 @@ public record RecordUnpacker(MemoryPool memory) implements Unpacker {
                 .build()
                 .wrapForInput(
                         packed.duplicate(), RecordBatch.MAGIC_VALUE_V2, BufferSupplier.NO_CACHING);
+    }
+
+    @Override
+    public OutputStream pack(int codec, OutputStream target) {
+        ByteBufferOutputStream packed = new ByteBufferOutputStream(PACKED_BYTES);
+        OutputStream records =
+                Compression.of(CompressionType.forId(codec))
+                        .build()
+                        .wrapForOutput(packed, RecordBatch.MAGIC_VALUE_V2);
+        return new BufferedOutputStream(records) {
+            @Override
+            public void close() throws IOException {
+                super.close();
+                target.write(packed.buffer().array(), 0, packed.position());
+            }
+        };
     }
 
     @Override

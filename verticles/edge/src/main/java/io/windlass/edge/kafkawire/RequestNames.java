@@ -15,6 +15,7 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 
 /**
  * The topics and groups that a request names. One that is not listed here names none, so a key with
@@ -27,6 +28,9 @@ final class RequestNames {
         return switch (call.key()) {
             case FETCH ->
                     call.data(FetchRequestData.class).topics().stream().map(one -> one.topic());
+            case TXN_OFFSET_COMMIT ->
+                    call.data(TxnOffsetCommitRequestData.class).topics().stream()
+                            .map(one -> one.name());
             case LIST_OFFSETS ->
                     call.data(ListOffsetsRequestData.class).topics().stream()
                             .map(one -> one.name());
@@ -48,6 +52,8 @@ final class RequestNames {
 
     static Stream<String> groups(WireCall call) {
         return switch (call.key()) {
+            case TXN_OFFSET_COMMIT ->
+                    Stream.of(call.data(TxnOffsetCommitRequestData.class).groupId());
             case JOIN_GROUP -> Stream.of(call.data(JoinGroupRequestData.class).groupId());
             case SYNC_GROUP -> Stream.of(call.data(SyncGroupRequestData.class).groupId());
             case HEARTBEAT -> Stream.of(call.data(HeartbeatRequestData.class).groupId());

@@ -24,6 +24,11 @@ final class WireAccess {
             Set.of(
                     ApiKeys.PRODUCE,
                     ApiKeys.INIT_PRODUCER_ID,
+                    ApiKeys.ADD_PARTITIONS_TO_TXN,
+                    ApiKeys.ADD_OFFSETS_TO_TXN,
+                    ApiKeys.END_TXN,
+                    ApiKeys.LIST_TRANSACTIONS,
+                    ApiKeys.DESCRIBE_TRANSACTIONS,
                     ApiKeys.LIST_GROUPS,
                     ApiKeys.DESCRIBE_LOG_DIRS,
                     ApiKeys.DESCRIBE_ACLS,

@@ -54,6 +54,9 @@ final class WireApis {
                                 new TopicApis<>(desk, nodes).all(),
                                 new ClusterApis<>(desk, nodes).all(),
                                 messages.all(),
+                                new ProducerApis<>(desk).all(),
+                                new TransactionApis<>(desk).all(),
+                                new TransactionListApis<>(desk).all(),
                                 new OffsetApis<>(desk).all(),
                                 new MemberApis<>(desk).all(),
                                 new CommitApis<>(desk).all(),
@@ -67,10 +70,10 @@ final class WireApis {
     /**
      * Reads a request.
      *
-     * @param onAnswer called once with the answer, or with nothing if none is wanted
+     * @param onAnswer called once with the pieces of the answer, or with none if none is wanted
      * @throws InvalidRequestException if the request cannot be parsed; the connection must close
      */
-    WireCall read(WireSession session, ByteBuffer frame, Consumer<Optional<ByteBuffer>> onAnswer) {
+    WireCall read(WireSession session, ByteBuffer frame, Consumer<List<ByteBuffer>> onAnswer) {
         if (frame.remaining() < 2 * Short.BYTES) {
             throw new InvalidRequestException("a request without a header");
         }

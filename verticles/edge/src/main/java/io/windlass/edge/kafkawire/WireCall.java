@@ -6,7 +6,6 @@ import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.partition.Reply;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -23,14 +22,14 @@ final class WireCall {
     private final WireSession session;
     private final RequestHeader header;
     private final AbstractRequest request;
-    private final Consumer<Optional<ByteBuffer>> onAnswer;
+    private final Consumer<List<ByteBuffer>> onAnswer;
     private boolean isAnswered;
 
     WireCall(
             WireSession session,
             RequestHeader header,
             AbstractRequest request,
-            Consumer<Optional<ByteBuffer>> onAnswer) {
+            Consumer<List<ByteBuffer>> onAnswer) {
         this.session = session;
         this.header = header;
         this.request = request;
@@ -98,22 +97,18 @@ final class WireCall {
 
     /** Sends the response; only the first one counts. */
     void answer(ApiMessage response) {
-        ResponseHeader head = header.toResponseHeader();
-        send(
-                Optional.of(
-                        RequestUtils.serialize(
-                                head.data(), head.headerVersion(), response, version())));
+        send(PiecedResponse.of(header.toResponseHeader(), response, version()));
     }
 
     /** Responds in the oldest version, because the client asked for an unsupported one. */
     void answerOldest(ApiMessage response) {
         ResponseHeader head = new ResponseHeader(header.correlationId(), (short) 0);
-        send(Optional.of(RequestUtils.serialize(head.data(), (short) 0, response, (short) 0)));
+        send(List.of(RequestUtils.serialize(head.data(), (short) 0, response, (short) 0)));
     }
 
     /** Completes the call without a response, as the client requested. */
     void end() {
-        send(Optional.empty());
+        send(List.of());
     }
 
     /** Responds with an error for the whole request, unless the client wants no response. */
@@ -160,7 +155,7 @@ final class WireCall {
         }
     }
 
-    private void send(Optional<ByteBuffer> bytes) {
+    private void send(List<ByteBuffer> bytes) {
         if (!isAnswered) {
             isAnswered = true;
             onAnswer.accept(bytes);

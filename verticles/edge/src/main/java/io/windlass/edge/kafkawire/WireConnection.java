@@ -1,7 +1,6 @@
 package io.windlass.edge.kafkawire;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.windlass.edge.listener.ClientPort;
 import io.windlass.edge.listener.InternalErrors;
@@ -132,7 +131,7 @@ final class WireConnection implements ClientPort.Client {
         shared.room().release(room);
         room = 0;
         if (SaslApis.authenticate(session, MemberApis.bytes(token))) {
-            send(ByteBuffer.allocate(0));
+            send(List.of(ByteBuffer.allocate(0)));
         } else {
             socket.close();
         }
@@ -147,7 +146,7 @@ final class WireConnection implements ClientPort.Client {
                         frame,
                         answer -> {
                             shared.room().release(held);
-                            answer.ifPresent(this::send);
+                            send(answer);
                             calls.answered();
                             flow();
                         });
@@ -164,14 +163,25 @@ final class WireConnection implements ClientPort.Client {
         }
     }
 
-    private void send(ByteBuffer bytes) {
-        if (hasEnded || session.hasEnded()) {
+    /** Copies the pieces of an answer once, into memory that the socket writes from. */
+    private void send(List<ByteBuffer> pieces) {
+        if (pieces.isEmpty() || hasEnded || session.hasEnded()) {
             return;
         }
-        int count = bytes.remaining();
+        int count = pieces.stream().mapToInt(ByteBuffer::remaining).sum();
         unread.add(count, System.nanoTime());
-        ByteBuf length = Unpooled.buffer(Integer.BYTES).writeInt(count);
-        socket.writeMessage(Unpooled.wrappedBuffer(length, Unpooled.wrappedBuffer(bytes)))
+        ByteBuf all =
+                socket.channelHandlerContext()
+                        .alloc()
+                        .ioBuffer(Integer.BYTES + count)
+                        .writeInt(count);
+        pieces.forEach(
+                piece ->
+                        all.writeBytes(
+                                piece.array(),
+                                piece.arrayOffset() + piece.position(),
+                                piece.remaining()));
+        socket.writeMessage(all)
                 .onComplete(
                         sent -> {
                             unread.read(count, System.nanoTime());

@@ -1,5 +1,8 @@
 package io.windlass.features.queue;
 
+import io.windlass.features.queue.compaction.Compact;
+import io.windlass.features.queue.compaction.Compacted;
+import io.windlass.features.queue.compaction.DueCompactions;
 import io.windlass.features.queue.external.RemoteEndpoints;
 import io.windlass.features.queue.groups.Acknowledge;
 import io.windlass.features.queue.groups.AcknowledgeBound;
@@ -33,10 +36,8 @@ import io.windlass.features.queue.groups.Seen;
 import io.windlass.features.queue.groups.SetOffsets;
 import io.windlass.features.queue.groups.Take;
 import io.windlass.features.queue.groups.Taken;
-import io.windlass.features.queue.http.GroupEndpoints;
-import io.windlass.features.queue.http.LetterEndpoints;
+import io.windlass.features.queue.http.QueueEndpoints;
 import io.windlass.features.queue.http.QueueGlossary;
-import io.windlass.features.queue.http.TopicEndpoints;
 import io.windlass.features.queue.kafka.KafkaBroker;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
@@ -66,7 +67,6 @@ import io.windlass.features.queue.topics.SentIdsForgotten;
 import io.windlass.features.queue.topics.StoreIndex;
 import io.windlass.features.queue.topics.StoredTrimmed;
 import io.windlass.features.queue.topics.TopicConfigured;
-import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.features.queue.topics.TopicPut;
 import io.windlass.features.queue.topics.TopicRemoved;
 import io.windlass.features.queue.topics.TopicsCopied;
@@ -74,12 +74,17 @@ import io.windlass.features.queue.topics.Trim;
 import io.windlass.features.queue.topics.TrimStored;
 import io.windlass.features.queue.topics.Trimmed;
 import io.windlass.features.queue.topics.TurnIds;
+import io.windlass.features.queue.transactions.CoordinatorCommand;
+import io.windlass.features.queue.transactions.CoordinatorEvent;
+import io.windlass.features.queue.transactions.ParticipantCommand;
+import io.windlass.features.queue.transactions.ParticipantEvent;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Glossary;
+import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.NeededEvents;
 import io.windlass.kernel.record.MessageTypes;
@@ -93,7 +98,6 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The message queue, served over HTTP and the Kafka protocol. */
 public final class QueueFeature implements Feature<Topics> {
@@ -130,7 +134,10 @@ public final class QueueFeature implements Feature<Topics> {
                     Extend.class,
                     NoteKeys.class,
                     CopyTopics.class,
-                    ConfirmCopies.class);
+                    ConfirmCopies.class,
+                    Compact.class,
+                    CoordinatorCommand.class,
+                    ParticipantCommand.class);
     private static final List<MessageType<Event<Topics>>> EVENTS =
             MessageTypes.of(
                     TopicPut.class,
@@ -164,7 +171,10 @@ public final class QueueFeature implements Feature<Topics> {
                     KeysNoted.class,
                     MemberReplaced.class,
                     TopicsCopied.class,
-                    CopiesConfirmed.class);
+                    CopiesConfirmed.class,
+                    Compacted.class,
+                    CoordinatorEvent.class,
+                    ParticipantEvent.class);
 
     private final Unpacker unpacker;
     private final boolean spreads;
@@ -184,13 +194,7 @@ public final class QueueFeature implements Feature<Topics> {
     public QueueFeature(Unpacker unpacker, boolean spreads) {
         this.unpacker = unpacker;
         this.spreads = spreads;
-        this.endpoints =
-                Stream.of(
-                                TopicEndpoints.all(unpacker, spreads),
-                                GroupEndpoints.all(unpacker),
-                                LetterEndpoints.all(unpacker))
-                        .flatMap(List::stream)
-                        .toList();
+        this.endpoints = QueueEndpoints.all(unpacker, spreads);
     }
 
     private QueueFeature(Unpacker unpacker, List<Endpoint<Topics>> endpoints) {
@@ -276,7 +280,12 @@ public final class QueueFeature implements Feature<Topics> {
 
     @Override
     public List<Errand<Topics>> errands(Topics committed) {
-        return TopicPlans.errands(committed);
+        return QueueTimers.errands(committed);
+    }
+
+    @Override
+    public Optional<LogJob<Topics>> dueJob(Topics committed, long nowNanos) {
+        return DueCompactions.find(committed, unpacker, nowNanos);
     }
 
     @Override

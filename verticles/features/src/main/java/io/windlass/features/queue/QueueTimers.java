@@ -20,9 +20,12 @@ import io.windlass.features.queue.topics.ForgetProducers;
 import io.windlass.features.queue.topics.ForgetSentIds;
 import io.windlass.features.queue.topics.RemoveOrphans;
 import io.windlass.features.queue.topics.StoreIndex;
+import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.features.queue.topics.Trim;
 import io.windlass.features.queue.topics.TrimStored;
 import io.windlass.features.queue.topics.TurnIds;
+import io.windlass.features.queue.transactions.TransactionTimers;
+import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
@@ -56,8 +59,17 @@ final class QueueTimers {
         commands.indexes();
         commands.groups();
         commands.deadLetters();
+        commands.due.addAll(TransactionTimers.due(committed, nowNanos));
         committed.orphans.next().map(RemoveOrphans::new).ifPresent(commands.due::add);
         return commands.due;
+    }
+
+    /** The commands for other logs. */
+    static List<Errand<Topics>> errands(Topics committed) {
+        return Stream.concat(
+                        TopicPlans.errands(committed).stream(),
+                        TransactionTimers.errands(committed).stream())
+                .toList();
     }
 
     /** The trims that need the stored part of an index. */
@@ -76,7 +88,7 @@ final class QueueTimers {
     private void indexes() {
         int most = committed.indexes.hasStored() ? NODES_MAX : 1;
         committed.indexes.crowded(NODES_MAX).stream()
-                .filter(lane -> !lane.keeping().isDeleted())
+                .filter(committed.indexes::isStorable)
                 .flatMap(
                         lane ->
                                 Stream.generate(() -> new StoreIndex(lane.id()))

@@ -2,13 +2,15 @@
  * Message queue: topics with partitions, whose messages are stored only in the log.
  *
  * <pre>
- *   external   the same HTTP API over topics in an external Kafka
- *   http       endpoints: send, read, poll, dead letters
- *   kafka      topics and groups as the Kafka port serves them
- *   groups     consumer groups: join, rebalance, offsets, acknowledgements
- *   topics     create, append, delay, trim; idempotent producers
- *   state      the rows of both, and the assignor
- *   batch      Kafka's record batch format
+ *   external      the same HTTP API over topics in an external Kafka
+ *   http          endpoints: send, read, poll, dead letters
+ *   kafka         topics and groups as the Kafka port serves them
+ *   transactions  the coordinator of Kafka's transactions, markers, offsets in a transaction
+ *   compaction    the cleaner of compacted topics
+ *   groups        consumer groups: join, rebalance, offsets, acknowledgements
+ *   topics        create, append, delay, trim; idempotent producers
+ *   state         the rows of both, and the assignor
+ *   batch         Kafka's record batch format
  * </pre>
  *
  * <p>Variables and comments call a {@code TopicPartition} a <em>lane</em>, because "partition" also

@@ -45,7 +45,7 @@ class FreeingTest {
     }
 
     @Test
-    void everyCommandButThoseOfProducersFreesRoom() {
+    void everyCommandButThoseOfProducersAndCompactionFreesRoom() {
         List<String> others =
                 new QueueFeature(Unpacker.NONE)
                         .commands().stream()
@@ -53,20 +53,28 @@ class FreeingTest {
                                 .filter(name -> !isFreeing(name))
                                 .toList();
 
-        assertEquals(List.of("PutTopic", "Send", "NumberProducer", "ConfigureTopic"), others);
+        assertEquals(
+                List.of(
+                        "PutTopic",
+                        "Send",
+                        "NumberProducer",
+                        "ConfigureTopic",
+                        "Compact",
+                        "InitTransactions",
+                        "ExtendTransaction",
+                        "EnlistProducer",
+                        "StageOffsets"),
+                others);
     }
 
     private static boolean isFreeing(String command) {
-        return Stream.of("topics", "groups")
-                .map(
-                        place ->
-                                Class.forName(
-                                        QueueFeature.class.getModule(),
-                                        QueueFeature.class.getPackageName()
-                                                + "."
-                                                + place
-                                                + "."
-                                                + command))
+        String root = QueueFeature.class.getPackageName() + ".";
+        return Stream.of(
+                        "topics.",
+                        "groups.",
+                        "transactions.CoordinatorCommand$",
+                        "transactions.ParticipantCommand$")
+                .map(place -> Class.forName(QueueFeature.class.getModule(), root + place + command))
                 .anyMatch(type -> type != null && FreeingCommand.class.isAssignableFrom(type));
     }
 

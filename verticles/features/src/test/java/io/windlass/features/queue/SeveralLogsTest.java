@@ -139,12 +139,20 @@ class SeveralLogsTest {
                         .toList();
         List<Broker.Found> found = new ArrayList<>();
 
-        run(broker.fetch(0, wanted, new Broker.FetchLimits(10_000, 1 << 20, 1), found::addAll));
+        run(
+                broker.fetch(
+                        0,
+                        wanted,
+                        new Broker.FetchLimits(10_000, 1 << 20, 1, false),
+                        found::addAll));
 
         assertEquals(
                 List.of("old " + SECOND, "old " + FIRST),
                 found.stream()
-                        .map(one -> Batches.messages(new Batch(one.batches())).get(0))
+                        .map(
+                                one ->
+                                        Batches.messages(new Batch(Batches.joined(one.batches())))
+                                                .get(0))
                         .map(one -> ReadMessage.of(0, 0, one).value().orElseThrow())
                         .toList());
     }

@@ -1,5 +1,6 @@
 package io.windlass.base.wire;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -79,6 +80,13 @@ public final class Sink {
     public Sink raw(byte[] source) {
         int at = claim(source.length);
         System.arraycopy(source, 0, bytes, at, source.length);
+        return this;
+    }
+
+    /** Writes the remaining bytes of {@code source}, and leaves its position alone. */
+    public Sink raw(ByteBuffer source) {
+        int at = claim(source.remaining());
+        source.get(source.position(), bytes, at, source.remaining());
         return this;
     }
 

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class Source {
     private final ByteBuffer bytes;
+    private boolean isShared;
 
     /** A reader from the buffer's position to its limit. */
     public Source(ByteBuffer bytes) {
@@ -22,6 +23,13 @@ public final class Source {
     /** A reader over a whole array. */
     public Source(byte[] bytes) {
         this(ByteBuffer.wrap(bytes));
+    }
+
+    /** A reader over an array that never changes, so that {@link #buffer} need not copy. */
+    public static Source sharing(byte[] bytes) {
+        Source source = new Source(bytes);
+        source.isShared = true;
+        return source;
     }
 
     /** Bytes not yet read. */
@@ -73,6 +81,16 @@ public final class Source {
         byte[] target = new byte[count];
         bytes.get(target);
         return target;
+    }
+
+    /** Reads {@code count} bytes as a big-endian buffer, which must not be modified. */
+    public ByteBuffer buffer(int count) {
+        if (!isShared || count > bytes.remaining()) {
+            return ByteBuffer.wrap(raw(count));
+        }
+        ByteBuffer part = bytes.slice(position(), count);
+        position(position() + count);
+        return part;
     }
 
     /** Reads a 16-bit length and as many bytes. */

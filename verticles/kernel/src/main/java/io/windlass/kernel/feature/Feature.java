@@ -2,6 +2,7 @@ package io.windlass.kernel.feature;
 
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.NeededEvents;
 import io.windlass.kernel.rule.Command;
@@ -131,6 +132,14 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
      */
     default List<LoggedEvents.Maker<S>> dueFromLog(S committed, long nowNanos) {
         return List.of();
+    }
+
+    /**
+     * A long job that is due. Polled like {@link #due} while the feature runs none in the
+     * partition.
+     */
+    default Optional<LogJob<S>> dueJob(S committed, long nowNanos) {
+        return Optional.empty();
     }
 
     /** The pending {@link Errand commands for other partitions}. Polled like {@link #due}. */

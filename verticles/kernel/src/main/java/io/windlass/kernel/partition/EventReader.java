@@ -132,7 +132,7 @@ final class EventReader {
             // A frame of a kept file that stands for dropped events.
             return new Row(List.of(), end);
         }
-        Source source = new Source(frame.payload());
+        Source source = Source.sharing(frame.payload());
         codec.skip(source, sequence - header.firstSequence());
         List<Dated> events = new ArrayList<>();
         long next = sequence;

@@ -60,7 +60,7 @@ final class RecentFrames {
 
         /** As {@link EventReader#readOn}. */
         EventReader.Row readOn(long sequence, int max, IntPredicate isSkipped) {
-            Source source = new Source(events.bytes());
+            Source source = Source.sharing(events.bytes());
             if (offsets.length == 0) {
                 offsets = new int[events.count()];
                 for (int i = 1; i < offsets.length; i++) {

@@ -2,6 +2,7 @@ package io.windlass.edge.node.hosting;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.job.JobRunner;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.query.Finding;
@@ -9,20 +10,42 @@ import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * Submits a partition's scheduled commands when they are due. Used on the partition's loop.
- *
- * @param features the partition's features
- */
-record DueCommands(List<Feature<?>> features, Clock clock) {
+/** Submits a partition's scheduled commands when they are due. Used on the partition's loop. */
+final class DueCommands {
     static final long PERIOD_NANOS = 250_000_000;
 
     private static final Answer NOTHING = Answer.done(out -> {});
 
+    private static final Logger LOG = LoggerFactory.getLogger(DueCommands.class);
+
+    private final List<Feature<?>> features;
+    private final Clock clock;
+    private final List<JobRunner<?>> jobs = new ArrayList<>();
+
+    DueCommands(List<Feature<?>> features, Clock clock) {
+        this.features = features;
+        this.clock = clock;
+        for (Feature<?> feature : features) {
+            jobs.add(
+                    new JobRunner<>(
+                            feature,
+                            clock,
+                            why -> LOG.info("{}: a job has to pause: {}", feature.name(), why)));
+        }
+    }
+
+    /** Ends the jobs of a replica that stops. */
+    void stop() {
+        jobs.forEach(JobRunner::stop);
+    }
+
     /** Submits all due commands; called periodically while this node leads. */
     void submit(Partition partition) {
         features.forEach(feature -> submit(feature, partition));
+        jobs.forEach(runner -> runner.poll(partition));
     }
 
     /** The answer comes later if the feature reads archived rows. */

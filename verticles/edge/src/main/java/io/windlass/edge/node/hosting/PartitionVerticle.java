@@ -30,6 +30,7 @@ public final class PartitionVerticle extends VerticleBase {
     private final List<Runnable> onLocalChange = new CopyOnWriteArrayList<>();
     private final KnownLeader leadership;
     private ReadGate gate;
+    private DueCommands due;
     private Watches watches;
     private Mailbox<PartitionTask> mailbox;
     private Optional<Replica> replica = Optional.empty();
@@ -105,8 +106,9 @@ public final class PartitionVerticle extends VerticleBase {
                         PartitionTask::bytes,
                         errand -> errand.run(run.orElseThrow().partition()),
                         () -> run.ifPresent(running -> running.partition().tick()));
+        due = new DueCommands(settings.features(), machine.clock());
         replica.ifPresent(this::begin);
-        DueCommands due = new DueCommands(settings.features(), machine.clock());
+
         long period = TimeUnit.NANOSECONDS.toMillis(DueCommands.PERIOD_NANOS);
         vertx.setPeriodic(
                 period,
@@ -219,6 +221,7 @@ public final class PartitionVerticle extends VerticleBase {
     }
 
     private Future<Void> end() {
+        due.stop();
         return run.map(PartitionRun::end).orElse(Future.succeededFuture());
     }
 

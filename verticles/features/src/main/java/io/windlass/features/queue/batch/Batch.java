@@ -46,8 +46,13 @@ public record Batch(ByteBuffer bytes) {
 
     private static final int CODEC = 7;
 
-    /** Zstandard. Higher attributes mark transactions and control batches, which brokers write. */
-    private static final int ATTRIBUTES_MAX = 4;
+    private static final int ZSTANDARD = 4;
+    private static final int APPEND_TIME = 8;
+    static final int TRANSACTIONAL = 16;
+    static final int CONTROL = 32;
+
+    /** In place of the leader epoch of a stored batch: some message has no key. */
+    private static final int UNKEYED = 1;
 
     public static Batch of(byte[] bytes) {
         return new Batch(ByteBuffer.wrap(bytes));
@@ -60,11 +65,25 @@ public record Batch(ByteBuffer bytes) {
                 && length <= BYTES_MAX
                 && bytes.getInt(LENGTH) == length - AFTER_LENGTH
                 && bytes.get(MAGIC) == VERSION
-                && Short.toUnsignedInt(bytes.getShort(ATTRIBUTES)) <= ATTRIBUTES_MAX
+                && (Short.toUnsignedInt(bytes.getShort(ATTRIBUTES)) & ~TRANSACTIONAL) <= ZSTANDARD
                 && count() > 0
                 && bytes.getInt(LAST_DELTA) == count() - 1
-                && bytes.getInt(CRC)
-                        == Hashes.crc32c(Bytes.array(bytes), ATTRIBUTES, length - ATTRIBUTES);
+                && bytes.getInt(CRC) == checksum(bytes);
+    }
+
+    private static int checksum(ByteBuffer bytes) {
+        return Hashes.crc32c(
+                bytes.array(), bytes.arrayOffset() + ATTRIBUTES, bytes.capacity() - ATTRIBUTES);
+    }
+
+    /** Completes a batch with its length and its checksum. */
+    static Batch sealed(ByteBuffer bytes) {
+        return new Batch(
+                bytes.putInt(LENGTH, bytes.capacity() - AFTER_LENGTH).putInt(CRC, checksum(bytes)));
+    }
+
+    ByteBuffer copy() {
+        return ByteBuffer.allocate(size()).put(0, bytes, 0, size());
     }
 
     public int size() {
@@ -76,6 +95,41 @@ public record Batch(ByteBuffer bytes) {
         return bytes.getInt(COUNT);
     }
 
+    /** The number of its offsets, which is higher than its count after compaction. */
+    public int offsets() {
+        return bytes.getInt(LAST_DELTA) + 1;
+    }
+
+    /** The base offset in its header. Only that of a compacted batch is stored. */
+    public long baseOffset() {
+        return bytes.getLong(0);
+    }
+
+    public boolean isTransactional() {
+        return (bytes.getShort(ATTRIBUTES) & TRANSACTIONAL) != 0;
+    }
+
+    /** Whether its highest timestamp counts for all of its messages. */
+    public boolean hasAppendTime() {
+        return (bytes.getShort(ATTRIBUTES) & APPEND_TIME) != 0;
+    }
+
+    /** Returns a copy whose messages have the timestamp {@code millis}. */
+    public Batch withAppendTime(long millis) {
+        return sealed(
+                copy().putShort(ATTRIBUTES, (short) (bytes.getShort(ATTRIBUTES) | APPEND_TIME))
+                        .putLong(MAX_TIME, millis));
+    }
+
+    /** Notes in place whether all messages have keys, so that a rule need not decompress them. */
+    void noteKeys(boolean hasAll) {
+        bytes.putInt(AFTER_LENGTH, hasAll ? 0 : UNKEYED);
+    }
+
+    public boolean lacksKey() {
+        return bytes.getInt(AFTER_LENGTH) == UNKEYED;
+    }
+
     /** The highest timestamp of its messages. */
     public long maxTimestampMillis() {
         return bytes.getLong(MAX_TIME);
@@ -85,7 +139,7 @@ public record Batch(ByteBuffer bytes) {
     public void correctMaxTimestamp(long millis) {
         if (millis != maxTimestampMillis()) {
             bytes.putLong(MAX_TIME, millis);
-            bytes.putInt(CRC, Hashes.crc32c(Bytes.array(bytes), ATTRIBUTES, size() - ATTRIBUTES));
+            bytes.putInt(CRC, checksum(bytes));
         }
     }
 
@@ -108,11 +162,6 @@ public record Batch(ByteBuffer bytes) {
         return firstNumber() + count() - 1 & Integer.MAX_VALUE;
     }
 
-    /** Copies it to the start of {@code target}, with its first offset and the leader epoch 0. */
-    public void copyTo(ByteBuffer target, long offset) {
-        target.put(0, bytes, 0, size()).putLong(0, offset).putInt(AFTER_LENGTH, 0);
-    }
-
     /** The compression codec, or 0 for none. */
     int codec() {
         return bytes.getShort(ATTRIBUTES) & CODEC;
@@ -123,11 +172,11 @@ public record Batch(ByteBuffer bytes) {
     }
 
     void write(Sink sink) {
-        sink.u32(size()).raw(Bytes.array(bytes));
+        sink.u32(size()).raw(bytes);
     }
 
     static Batch read(Source source) {
-        return of(source.raw(source.u32()));
+        return new Batch(source.buffer(source.u32()));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.windlass.features.queue.batch;
 
-import io.windlass.base.wire.Hashes;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,8 +46,7 @@ public final class BatchWriter {
         }
         int end = out.position();
         long newest = messages.stream().mapToLong(KeyedValue::timeMillis).max().orElseThrow();
-        out.putInt(Batch.LENGTH, end - Batch.AFTER_LENGTH)
-                .put(Batch.MAGIC, Batch.VERSION)
+        out.put(Batch.MAGIC, Batch.VERSION)
                 .putInt(Batch.LAST_DELTA, messages.size() - 1)
                 .putLong(Batch.FIRST_TIME, first)
                 .putLong(Batch.MAX_TIME, newest)
@@ -55,11 +54,9 @@ public final class BatchWriter {
                 .putShort(Batch.PRODUCER_EPOCH, (short) -1)
                 .putInt(Batch.PRODUCER_SEQUENCE, -1)
                 .putInt(Batch.COUNT, messages.size());
-        int crc = Hashes.crc32c(out.array(), Batch.ATTRIBUTES, end - Batch.ATTRIBUTES);
-        out.putInt(Batch.CRC, crc);
-        byte[] bytes = new byte[end];
-        out.get(0, bytes);
-        return Batch.of(bytes);
+        Batch batch = Batch.sealed(ByteBuffer.wrap(Arrays.copyOf(out.array(), end)));
+        batch.noteKeys(messages.stream().allMatch(message -> message.key().isPresent()));
+        return batch;
     }
 
     private void add(KeyedValue message, int index, long firstTime) {

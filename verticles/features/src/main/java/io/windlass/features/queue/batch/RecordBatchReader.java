@@ -2,6 +2,8 @@ package io.windlass.features.queue.batch;
 
 import io.windlass.kernel.spi.queue.KeyedValue;
 import io.windlass.kernel.spi.queue.Unpacker;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,12 +25,26 @@ public final class RecordBatchReader implements AutoCloseable {
 
     private final RecordStream in;
     private final long firstTimeMillis;
+    private final Batch batch;
 
     /** The end of the current record. */
     private int end;
 
+    private int index = -1;
+
+    /** Whether the start of the current record was read, up to its key. */
+    private boolean hasHead;
+
+    private long timeMillis;
+    private long storedDelta;
+    private boolean hasKeys = true;
+
+    /** As much of a record as compaction needs. */
+    public record Outline(Optional<ByteBuffer> key, boolean hasValue) {}
+
     public RecordBatchReader(Batch batch, Unpacker unpacker) throws BatchException {
         this.in = new RecordStream(batch, unpacker);
+        this.batch = batch;
         this.firstTimeMillis = batch.bytes().getLong(Batch.FIRST_TIME);
     }
 
@@ -44,7 +60,8 @@ public final class RecordBatchReader implements AutoCloseable {
 
     /**
      * Checks that a batch has exactly the records that it announces, with consecutive offsets, and
-     * that each can be decoded. It creates no object for a record.
+     * that each can be decoded. It creates no object for a record, and notes in the batch whether
+     * all have keys.
      *
      * @return the highest timestamp of the records
      */
@@ -56,23 +73,25 @@ public final class RecordBatchReader implements AutoCloseable {
                 if (reader.next() > bytesMax) {
                     throw BatchException.tooLarge("a message", bytesMax);
                 }
-                maxMillis = Math.max(maxMillis, reader.check(index));
+                maxMillis = Math.max(maxMillis, reader.check());
             }
             if (!reader.in.isAtEnd()) {
                 throw BatchException.invalid("the batch has more records than it says");
             }
+            batch.noteKeys(reader.hasKeys);
         }
         return maxMillis;
     }
 
     /** Checks the current record, and returns its timestamp. */
-    private long check(int index) throws BatchException {
-        in.skip(1);
-        long timeMillis = firstTimeMillis + in.number();
-        if (in.number() != index) {
+    private long check() throws BatchException {
+        readHead();
+        if (storedDelta != index) {
             throw BatchException.invalid("the offsets of the records are not consecutive");
         }
-        in.skip(length());
+        int keyBytes = length();
+        hasKeys &= keyBytes >= 0;
+        in.skip(keyBytes);
         in.skip(length());
         for (int left = headerCount(); left > 0; left--) {
             in.skip(nameLength());
@@ -94,7 +113,46 @@ public final class RecordBatchReader implements AutoCloseable {
             throw BatchException.tooLarge("a batch", Unpacker.BYTES_MAX);
         }
         end = in.position() + (int) length;
+        index++;
+        hasHead = false;
         return (int) length;
+    }
+
+    private void readHead() throws BatchException {
+        if (!hasHead) {
+            in.skip(1);
+            timeMillis = firstTimeMillis + in.number();
+            storedDelta = in.number();
+            hasHead = true;
+        }
+    }
+
+    /**
+     * The distance of the current record from the base offset. Earlier versions did not check it in
+     * compressed batches, so it is read only where compaction has left gaps.
+     */
+    public long offsetDelta() throws BatchException {
+        readHead();
+        return batch.count() == batch.offsets() ? index : storedDelta;
+    }
+
+    /** Reads the key of the current record, and passes over the rest. */
+    public Outline outline() throws BatchException {
+        readHead();
+        Outline outline = new Outline(bytes(), length() >= 0);
+        skip();
+        return outline;
+    }
+
+    /** Writes the current record, of which nothing was read, as it is. */
+    void copyTo(OutputStream out) throws BatchException, IOException {
+        int length = end - in.position();
+        int rest = length << 1;
+        for (; rest >= 0x80; rest >>>= 7) {
+            out.write(rest | 0x80);
+        }
+        out.write(rest);
+        in.copyTo(out, length);
     }
 
     /** Passes over the rest of the current record. */
@@ -107,9 +165,8 @@ public final class RecordBatchReader implements AutoCloseable {
 
     /** Decodes the current record. */
     public KeyedValue message() throws BatchException {
-        in.skip(1);
-        long time = firstTimeMillis + in.number();
-        in.number();
+        readHead();
+        long time = batch.hasAppendTime() ? batch.maxTimestampMillis() : timeMillis;
         Optional<ByteBuffer> key = bytes();
         Optional<ByteBuffer> value = bytes();
         List<KeyedValue.Header> headers = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.windlass.features.queue.batch;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
 /** The bytes of the records of a batch, decompressed piece by piece, up to their limit. */
@@ -21,12 +22,12 @@ final class RecordStream implements AutoCloseable {
 
     RecordStream(Batch batch, Unpacker unpacker) throws BatchException {
         this.unpacker = unpacker;
-        window = Bytes.array(batch.bytes());
+        window = batch.bytes().array();
         if (batch.isCompressed()) {
             open(batch.codec(), batch.bytes().slice(Batch.HEAD, batch.size() - Batch.HEAD));
         } else {
-            at = Batch.HEAD;
-            end = window.length;
+            at = batch.bytes().arrayOffset() + Batch.HEAD;
+            end = batch.bytes().arrayOffset() + batch.size();
             before = -at;
         }
     }
@@ -88,6 +89,16 @@ final class RecordStream implements AutoCloseable {
             at += some;
         }
         return bytes.flip();
+    }
+
+    void copyTo(OutputStream out, int count) throws BatchException, IOException {
+        for (int left = count; left > 0; ) {
+            requireMore();
+            int some = Math.min(left, end - at);
+            out.write(window, at, some);
+            at += some;
+            left -= some;
+        }
     }
 
     private void requireMore() throws BatchException {

@@ -65,9 +65,7 @@ public record SetOffsets(Group.Id group, String member, int generation, List<Off
             if (offset >= EARLIEST) {
                 return before.from(within(lane.start(), lane.end()).offset, note);
             }
-            long committed = offset - EARLIEST;
-            return before.from(committed == LATEST ? lane.end() : lane.start(), note)
-                    .showing(committed);
+            return before.committing(offset - EARLIEST, note, lane);
         }
 
         /** A copy with a number in place of earliest or latest. */

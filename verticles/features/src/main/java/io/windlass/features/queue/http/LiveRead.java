@@ -65,7 +65,7 @@ record LiveRead(LiveTopic.Wanted wanted, Unpacker unpacker, Place place, boolean
                             lane ->
                                     offsets.put(
                                             lane.id().partition(),
-                                            wanted.from(lane.start(), lane.end())));
+                                            wanted.from(lane.start(), rows.stableEnd(lane))));
             return Lookup.done(found, new Place(topic.get().number(), offsets, 0));
         }
     }
@@ -95,7 +95,7 @@ record LiveRead(LiveTopic.Wanted wanted, Unpacker unpacker, Place place, boolean
             TopicPartition lane = lanes.get(turn);
             // A partition that was added meanwhile is streamed from its beginning.
             long next = reached.merge(lane.id().partition(), lane.start(), Math::max);
-            if (next < lane.end()) {
+            if (next < rows.stableEnd(lane)) {
                 behind.put(turn, rows.indexes.from(lane, next, MESSAGES_MAX));
             }
         }

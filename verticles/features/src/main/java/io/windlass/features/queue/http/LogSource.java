@@ -90,7 +90,7 @@ record LogSource(Unpacker unpacker) implements PollSource {
                 List<DeliverableRange> some =
                         new ArrayList<>(
                                 DeliverableRange.of(
-                                        name.topic(), progress, lane.get().end(), time));
+                                        name.topic(), progress, rows.stableEnd(lane.get()), time));
                 if (assignment.sharing() == Sharing.KEYS
                         && some.removeIf(one -> one.span().isPresent())) {
                     all.addAll(
@@ -147,12 +147,19 @@ record LogSource(Unpacker unpacker) implements PollSource {
                     long offset = next[0];
                     long wanted = Math.min(handout.room(), reach.to() - offset);
                     List<KeyedValue> contents = new ArrayList<>();
-                    long end =
+                    long[] gapEnd = {-1};
+                    long reached =
                             reader.read(
                                     place,
                                     offset,
-                                    (at, content) ->
-                                            contents.add(content) && contents.size() < wanted);
+                                    (at, content) -> {
+                                        if (at != offset + contents.size()) {
+                                            gapEnd[0] = at;
+                                            return false;
+                                        }
+                                        return contents.add(content) && contents.size() < wanted;
+                                    });
+                    long end = gapEnd[0] < 0 ? reached : gapEnd[0];
                     if (end > offset) {
                         next[0] = handout.offer(reach, offset, contents, end);
                     }

@@ -60,12 +60,12 @@ public final class ReadPartition implements Question<Topics> {
                                 OffsetType.resolve(
                                         request.offset().orElse("earliest"),
                                         lane.start(),
-                                        lane.end()));
+                                        committed.stableEnd(lane)));
         if (first < lane.start() || first > lane.end()) {
             return new Finding.Found<>(
                     first < lane.start() ? expired(lane.start()) : ahead(lane.end()));
         }
-        if (first == lane.end()) {
+        if (first >= committed.stableEnd(lane)) {
             return found(committed, lane, List.of(), first);
         }
         int batches = request.key().isPresent() ? SEARCHED_BATCHES : request.limit();
@@ -76,7 +76,7 @@ public final class ReadPartition implements Question<Topics> {
     private Finding<Topics> findTime(Topics committed, TopicPartition lane, Moment now) {
         TimeSearch.Ending then =
                 (rows, hit) -> {
-                    long first = hit.map(TimeSearch.Hit::offset).orElse(lane.end());
+                    long first = hit.map(TimeSearch.Hit::offset).orElse(committed.stableEnd(lane));
                     long start = rows.lane(lane.id()).map(TopicPartition::start).orElse(0L);
                     from = OptionalLong.of(Math.max(first, start));
                     return ask(rows, now);
@@ -104,7 +104,7 @@ public final class ReadPartition implements Question<Topics> {
     private Finding<Topics> found(
             Topics committed, TopicPartition lane, List<ReadMessage> messages, long next) {
         Answer answer = Answer.done(new Messages(messages, next, lane.end()));
-        if (!messages.isEmpty() || next < lane.end() || request.waitMs() == 0) {
+        if (!messages.isEmpty() || next < committed.stableEnd(lane) || request.waitMs() == 0) {
             return new Finding.Found<>(answer);
         }
         from = OptionalLong.of(next);

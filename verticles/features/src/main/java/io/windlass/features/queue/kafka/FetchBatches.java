@@ -1,5 +1,8 @@
 package io.windlass.features.queue.kafka;
 
+import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.batch.EmptyBatches;
+import io.windlass.features.queue.batch.LoggedBatch;
 import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.IndexNode;
 import io.windlass.features.queue.state.LaneIndex;
@@ -32,6 +35,12 @@ final class FetchBatches {
     /** Bounds the time that one fetch takes from the partition's loop and from the log's reader. */
     private static final int BATCHES_MAX = 4_096;
 
+    /** A smaller batch is copied, since each piece of an answer has its own cost. */
+    private static final int SHARED_BYTES_MIN = 1 << 10;
+
+    /** A shared batch keeps its whole frame in memory; this bounds them for an answer. */
+    private static final int FRAMES_BYTES_MAX = 8 << 20;
+
     private final int tenant;
     private final List<Broker.Wanted> wanted;
     private final Broker.FetchLimits limits;
@@ -39,6 +48,11 @@ final class FetchBatches {
     private final List<Choice> choices = new ArrayList<>();
     private int batches;
     private int bytes;
+
+    /** The arrays that the answer shares with the log's reader. */
+    private long sharedBytes;
+
+    private byte[] sharedLast;
 
     /**
      * The batches of one log; {@code isShort} if it has some, but fewer bytes than the client waits
@@ -62,7 +76,7 @@ final class FetchBatches {
     }
 
     /** A batch of the log, and its part of the answer. */
-    private record Copy(BatchLocation from, ByteBuffer to) {}
+    private record Load(BatchLocation place, List<ByteBuffer> pieces) {}
 
     /** The batches for one wanted partition. */
     private static final class Choice {
@@ -92,7 +106,7 @@ final class FetchBatches {
             Consumer<List<Broker.Found>> receiver) {
         Map<Integer, List<Broker.Wanted>> parts = logs.split(wanted, Broker.Wanted::lane);
         int bytesMax = limits.bytesMax() / Math.max(1, parts.size());
-        var share = new Broker.FetchLimits(limits.bytesMin(), bytesMax, limits.waitNanos());
+        var share = limits.with(limits.bytesMin(), bytesMax, limits.waitNanos());
         Map<Integer, Fetch> fetches = new TreeMap<>();
         parts.forEach((log, part) -> fetches.put(log, new Fetch(logs.tenant(), part, share)));
         return Logs.ask(
@@ -100,10 +114,7 @@ final class FetchBatches {
                 results -> {
                     if (results.values().stream().anyMatch(Part::isShort)) {
                         return fromAll(
-                                logs,
-                                wanted,
-                                new Broker.FetchLimits(0, limits.bytesMax(), 0),
-                                receiver);
+                                logs, wanted, limits.with(0, limits.bytesMax(), 0), receiver);
                     }
                     Map<Integer, List<Broker.Found>> found = new TreeMap<>();
                     results.forEach((log, part) -> found.put(log, part.found));
@@ -126,7 +137,7 @@ final class FetchBatches {
             return QueueLog.trace(
                     log -> {
                         choices.forEach(choice -> choose(choice, log));
-                        return copy(log);
+                        return load(log);
                     });
         }
         choices.forEach(choice -> choose(choice, QueueLog.NO_NODES));
@@ -135,11 +146,11 @@ final class FetchBatches {
                         && bytes < limits.bytesMin()
                         && choices.stream().allMatch(one -> one.refusal.isEmpty() && !one.hasMore);
         if (!isWaiting && batches > 0) {
-            return QueueLog.trace(this::copy);
+            return QueueLog.trace(this::load);
         }
         onFound.accept(
                 new Part(
-                        choices.stream().map(choice -> found(choice, Broker.NOTHING)).toList(),
+                        choices.stream().map(choice -> found(choice, List.of())).toList(),
                         bytes > 0));
         List<TopicPartition.Id> lanes = indexes.stream().map(index -> index.lane().id()).toList();
         return isWaiting
@@ -168,17 +179,22 @@ final class FetchBatches {
         }
         LaneIndex index = choice.index.get();
         long offset = choice.wanted.offset();
-        choice.hasMore = offset < index.lane().end();
+        long end = limits.isCommitted() ? index.stableEnd() : index.lane().end();
+        choice.hasMore = offset < end;
         if (bytes > 0 && (bytes >= limits.bytesMax() || batches >= BATCHES_MAX)) {
             return;
         }
         int before = bytes;
-        choice.hasMore = index.isPartial();
-        index.walk(
+        choice.hasMore &= index.isPartial();
+        index.walkAll(
                 nodes,
                 offset,
                 place -> {
-                    int after = bytes + place.bytes();
+                    if (Math.max(offset, place.offset()) >= end) {
+                        choice.hasMore = false;
+                        return false;
+                    }
+                    int after = bytes + (isHidden(place) ? Batch.HEAD : place.bytes());
                     boolean fits =
                             after <= limits.bytesMax()
                                     && after - before <= choice.wanted.bytesMax()
@@ -193,32 +209,62 @@ final class FetchBatches {
                 });
     }
 
-    private Function<Topics, Finding<Topics>> copy(QueueLog log) {
-        List<Copy> copies = new ArrayList<>();
+    private boolean isHidden(BatchLocation place) {
+        return limits.isCommitted() && place.isAborted();
+    }
+
+    private Function<Topics, Finding<Topics>> load(QueueLog log) {
+        List<List<Load>> reads = choices.stream().map(this::reads).toList();
+        reads.stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparingLong(read -> read.place.sequence()))
+                .forEach(read -> read.pieces.addAll(pieces(read.place, log.batch(read.place))));
         List<Broker.Found> found = new ArrayList<>();
-        for (Choice choice : choices) {
-            ByteBuffer all =
-                    ByteBuffer.allocate(
-                            choice.places.stream().mapToInt(BatchLocation::bytes).sum());
-            int at = 0;
-            for (BatchLocation place : choice.places) {
-                copies.add(new Copy(place, all.slice(at, place.bytes())));
-                at += place.bytes();
-            }
-            found.add(found(choice, all));
+        for (List<Load> some : reads) {
+            found.add(
+                    found(
+                            choices.get(found.size()),
+                            some.stream().flatMap(read -> read.pieces.stream()).toList()));
         }
-        copies.sort(Comparator.comparingLong(copy -> copy.from.sequence()));
-        copies.forEach(copy -> log.batch(copy.from).copyTo(copy.to, copy.from.offset()));
         return rows -> Lookup.done(onFound, new Part(found, false));
     }
 
-    private static Broker.Found found(Choice choice, ByteBuffer batches) {
+    /**
+     * Aborted batches are left out, so a consumer needs no list of their transactions. If the last
+     * one is, an empty batch takes the consumer past it.
+     */
+    private List<Load> reads(Choice choice) {
+        List<Load> reads = new ArrayList<>();
+        for (int i = 0; i < choice.places.size(); i++) {
+            if (!isHidden(choice.places.get(i)) || i == choice.places.size() - 1) {
+                reads.add(new Load(choice.places.get(i), new ArrayList<>(2)));
+            }
+        }
+        return reads;
+    }
+
+    private List<ByteBuffer> pieces(BatchLocation place, LoggedBatch logged) {
+        if (isHidden(place)) {
+            return List.of(EmptyBatches.until(logged.end()).bytes());
+        }
+        byte[] frame = logged.batch().bytes().array();
+        long shared = sharedBytes + (frame == sharedLast ? 0 : frame.length);
+        if (logged.batch().size() < SHARED_BYTES_MIN || shared > FRAMES_BYTES_MAX) {
+            return List.of(logged.copy().bytes());
+        }
+        sharedBytes = shared;
+        sharedLast = frame;
+        return logged.pieces();
+    }
+
+    private static Broker.Found found(Choice choice, List<ByteBuffer> batches) {
         Optional<TopicPartition> lane = choice.index.map(LaneIndex::lane);
         return new Broker.Found(
                 choice.wanted,
                 choice.refusal.map(QueueRejection::code),
                 lane.map(TopicPartition::start).orElse(-1L),
                 lane.map(TopicPartition::end).orElse(-1L),
+                choice.index.map(LaneIndex::stableEnd).orElse(-1L),
                 batches,
                 choice.hasMore);
     }

@@ -73,6 +73,8 @@ record FindOffsets(Unpacker unpacker, int tenant, List<Broker.TimedOffset> wante
                                 one.timeMillis() == Broker.EARLIEST
                                         ? lane.get().start()
                                         : lane.get().end()));
+            } else if (one.timeMillis() == Broker.STABLE) {
+                all.add(at(one, -1, rows.stableEnd(lane.get())));
             } else {
                 TimeSearch.Ending then =
                         (later, hit) -> {

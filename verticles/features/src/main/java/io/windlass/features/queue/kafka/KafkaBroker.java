@@ -15,7 +15,9 @@ import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.TransactionCoordinator;
 import io.windlass.kernel.spi.queue.Unpacker;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -36,17 +38,13 @@ public final class KafkaBroker extends KafkaTopics implements Broker<Topics> {
     }
 
     @Override
-    public Read<Verb.Intent<Topics>> append(int tenant, NamedPartition lane, byte[] batch) {
-        Batch sent = Batch.of(batch);
-        if (batch.length > Batch.BYTES_MAX) {
+    public Read<Verb.Intent<Topics>> append(int tenant, NamedPartition lane, ByteBuffer batch) {
+        Batch sent = new Batch(batch.slice());
+        if (sent.size() > Batch.BYTES_MAX) {
             return Read.bad(
                     Malformed.COMMAND_TOO_LARGE,
                     "",
-                    "the batch has "
-                            + batch.length
-                            + " bytes, at most "
-                            + Batch.BYTES_MAX
-                            + " fit");
+                    "the batch has " + sent.size() + " bytes, at most " + Batch.BYTES_MAX + " fit");
         }
         if (!sent.isSound()) {
             return Read.bad(
@@ -80,6 +78,11 @@ public final class KafkaBroker extends KafkaTopics implements Broker<Topics> {
     public Verb.Intent<Topics> numberProducer(int tenant) {
         // One log numbers all producers of a tenant.
         return new Verb.Intent<>(route(tenant, "queue"), new NumberProducer(tenant));
+    }
+
+    @Override
+    public TransactionCoordinator<Topics> transactions() {
+        return new KafkaTransactions(this);
     }
 
     @Override

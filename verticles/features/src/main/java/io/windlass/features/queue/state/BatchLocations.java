@@ -5,6 +5,7 @@ import io.windlass.base.wire.Source;
 import io.windlass.features.queue.batch.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -19,6 +20,8 @@ import java.util.stream.IntStream;
  *   | offset-first | bytes | sequence | time ms | part |     little-endian
  *   +--------------+-------+----------+---------+------+
  * </pre>
+ *
+ * <p>The high 10 bits of {@code bytes} are the tag, which is 0 before format 3.
  */
 record BatchLocations(ByteBuffer packed) {
     /** The maximum number of places per page. */
@@ -32,10 +35,39 @@ record BatchLocations(ByteBuffer packed) {
     private static final int PART = 20;
     private static final long LOW_32 = 0xFFFF_FFFFL;
     private static final int LOW_16 = 0xFFFF;
+    private static final int TAG_SHIFT = 22;
+    private static final int BYTES_MASK = (1 << TAG_SHIFT) - 1;
 
     /** Creates a list that holds only {@code first}. */
     static BatchLocations of(BatchLocation first) {
         return new BatchLocations(room(0).putLong(0, first.offset())).with(first);
+    }
+
+    /** Packs consecutive places into as few pages as take them. */
+    static List<BatchLocations> pages(List<BatchLocation> places) {
+        List<BatchLocations> pages = new ArrayList<>();
+        for (BatchLocation place : places) {
+            int last = pages.size() - 1;
+            if (last >= 0 && pages.get(last).takes(place)) {
+                pages.set(last, pages.get(last).with(place));
+            } else {
+                pages.add(of(place));
+            }
+        }
+        return pages;
+    }
+
+    /** Returns a copy in which the batches with {@code tag} from {@code offset} on are aborted. */
+    BatchLocations aborted(int tag, long offset) {
+        ByteBuffer copy = room(count()).put(0, packed, 0, packed.capacity());
+        for (int index = holding(offset); index < count(); index++) {
+            int at = HEAD + index * SIZE + BYTES;
+            if (offset(index) >= offset && packed.getInt(at) >>> TAG_SHIFT == tag) {
+                copy.putInt(
+                        at, (packed.getInt(at) & BYTES_MASK) | BatchLocation.ABORTED << TAG_SHIFT);
+            }
+        }
+        return new BatchLocations(copy);
     }
 
     private static ByteBuffer room(int count) {
@@ -57,7 +89,7 @@ record BatchLocations(ByteBuffer packed) {
         ByteBuffer more = room(count + 1).put(0, packed, 0, packed.capacity());
         int at = HEAD + count * SIZE;
         more.putInt(at, (int) (next.offset() - packed.getLong(0)));
-        more.putInt(at + BYTES, next.bytes());
+        more.putInt(at + BYTES, next.bytes() | next.tag() << TAG_SHIFT);
         put48(more, at + SEQUENCE, next.sequence());
         put48(more, at + TIME, next.timeMillis());
         more.putShort(at + PART, (short) next.part());
@@ -70,8 +102,9 @@ record BatchLocations(ByteBuffer packed) {
                 offset(index),
                 get48(at + SEQUENCE),
                 packed.getShort(at + PART) & LOW_16,
-                packed.getInt(at + BYTES),
-                get48(at + TIME) * BatchLocation.NANOS_PER_MILLI);
+                packed.getInt(at + BYTES) & BYTES_MASK,
+                get48(at + TIME) * BatchLocation.NANOS_PER_MILLI,
+                packed.getInt(at + BYTES) >>> TAG_SHIFT);
     }
 
     List<BatchLocation> all() {

@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param sequence of that event
  * @param level 0 if the event holds pages, else one more than that of the nodes it holds
- * @param offset of its first message
+ * @param offset of its first message; compaction has replaced what its content has before it
  * @param end the offset after its last message
  * @param bytes the size of its batches
  * @param lastAtNanos when its last batch was appended
@@ -39,6 +39,15 @@ public record IndexNode(
 
     /** The content of a node: pages or nodes. */
     public record Content(List<Bytes> pages, List<IndexNode> children) {
+        /** The content of a node of level 0 with these batches. */
+        public static Content of(List<BatchLocation> places) {
+            return new Content(
+                    BatchLocations.pages(places).stream()
+                            .map(page -> new Bytes(page.packed()))
+                            .toList(),
+                    List.of());
+        }
+
         List<BatchLocations> places() {
             return pages.stream()
                     .map(
@@ -93,6 +102,28 @@ public record IndexNode(
                 last.lastAtNanos,
                 children.stream().anyMatch(IndexNode::hasDelayed),
                 EventRanges.summary(ranges));
+    }
+
+    /** Returns a copy that begins with the batch {@code first}, without {@code gone} bytes. */
+    IndexNode from(BatchLocation first, long gone) {
+        return new IndexNode(
+                sequence,
+                level,
+                first.offset(),
+                end,
+                bytes - gone,
+                lastAtNanos,
+                hasDelayed,
+                rangesFrom(first));
+    }
+
+    /** The ranges that the batches from {@code first} on need. Delayed ones lie in any order. */
+    List<EventRange> rangesFrom(BatchLocation first) {
+        long since = hasDelayed ? 0 : first.sequence();
+        return ranges.stream()
+                .filter(range -> range.last() >= since)
+                .map(range -> range.within(since, Long.MAX_VALUE))
+                .toList();
     }
 
     /** Estimates the sequence of the event with the message at {@code wanted}. */

@@ -16,19 +16,18 @@ public final class Indexes {
     private final Records<TopicPartition.Id, TopicPartition> lanes;
     private final SortedRecords<TopicPartition> lanesByFullPages;
     private final Records<Delayed.Id, Delayed> delayed;
+    private final Topics topics;
 
     /** A node that is about to be stored, with its content. */
     public record NewNode(IndexNode node, IndexNode.Content content) {}
 
-    Indexes(
-            TableSource source,
-            Records<TopicPartition.Id, TopicPartition> lanes,
-            Records<Delayed.Id, Delayed> delayed) {
+    Indexes(TableSource source, Records<TopicPartition.Id, TopicPartition> lanes, Topics topics) {
+        this.topics = topics;
         this.pages = IndexPage.ROWS.in(source);
         this.stored = StoredIndex.ROWS.in(source);
         this.lanes = lanes;
         this.lanesByFullPages = lanes.sortedBy(TopicPartition::fullPages);
-        this.delayed = delayed;
+        this.delayed = topics.delayed;
     }
 
     /** Whether any lane has a part of its index in the log. */
@@ -49,7 +48,8 @@ public final class Indexes {
      */
     public LaneIndex from(TopicPartition lane, long offset, int batches) {
         if (offset >= lane.end()) {
-            return new LaneIndex(lane, Optional.empty(), List.of(), false);
+            return new LaneIndex(
+                    lane, Optional.empty(), List.of(), false, topics.stableEnd(lane), 0);
         }
         List<BatchLocations> some = new ArrayList<>();
         int count = 0;
@@ -64,7 +64,9 @@ public final class Indexes {
                 lane,
                 isOlder ? stored.find(lane.id()) : Optional.empty(),
                 some,
-                page <= lane.lastPage());
+                page <= lane.lastPage(),
+                topics.stableEnd(lane),
+                topics.compactions.of(lane).version());
     }
 
     /** The part of the index that has the first batch appended at or after {@code timeNanos}. */
@@ -109,13 +111,37 @@ public final class Indexes {
         return lanesByFullPages.between(IndexNode.PAGES, Long.MAX_VALUE, limit);
     }
 
+    /**
+     * Whether a lane has enough full pages for a node. Those of open transactions may yet change.
+     */
+    public boolean isStorable(TopicPartition lane) {
+        return lane.fullPages() >= IndexNode.PAGES
+                && !lane.keeping().isDeleted()
+                && places(lane, lane.firstPage() + IndexNode.PAGES).offset(0)
+                        <= topics.stableEnd(lane);
+    }
+
+    /**
+     * The nodes from the running compaction of a lane that are enough for one of the next level.
+     */
+    public List<IndexNode> mergeableCompacted(TopicPartition lane) {
+        return mergeable(lane, 0, topics.compactions.of(lane).running().offset());
+    }
+
+    /** A node never has batches of two passes, so that their events lie in the order of offsets. */
+    private List<IndexNode> mergeable(TopicPartition lane, long from, long to) {
+        return stored.find(lane.id()).map(index -> index.mergeable(from, to)).orElse(List.of());
+    }
+
     /** The node that the event at {@code sequence} should store for a lane, if any. */
     public Optional<NewNode> next(TopicPartition lane, long sequence) {
-        if (lane.fullPages() < IndexNode.PAGES || lane.keeping().isDeleted()) {
+        List<IndexNode> children = mergeableCompacted(lane);
+        if (children.isEmpty() && !isStorable(lane)) {
             return Optional.empty();
         }
-        List<IndexNode> children =
-                stored.find(lane.id()).map(StoredIndex::mergeable).orElse(List.of());
+        if (children.isEmpty()) {
+            children = mergeable(lane, topics.compactions.of(lane).copiedEnd(), lane.end());
+        }
         if (!children.isEmpty()) {
             return Optional.of(
                     new NewNode(
@@ -179,13 +205,103 @@ public final class Indexes {
                                 new LaneIndex.Expiry(
                                         places(lane, lane.firstPage()).at(0),
                                         index.roots().stream().mapToLong(IndexNode::bytes).sum()
-                                                - index.trimmedBytes()));
+                                                - index.trimmedBytes(),
+                                        topics.compactions.of(lane).version()));
     }
 
     /** The first offset of the batch in memory that holds {@code offset}. */
     long batchStart(TopicPartition lane, long offset) {
         BatchLocations places = places(lane, pageHolding(lane, offset));
         return places.offset(places.holding(offset));
+    }
+
+    /**
+     * Puts compacted batches in place of those from their first offset up to {@code next}.
+     *
+     * @param gone the size of the replaced batches
+     */
+    void replace(TopicPartition lane, List<BatchLocation> places, BatchLocation next, long gone) {
+        BatchLocation first = places.get(0);
+        IndexNode node = IndexNode.ofPlaces(first.sequence(), places, next.offset(), false);
+        StoredIndex index =
+                stored.find(lane.id())
+                        .orElseGet(() -> new StoredIndex(lane.id(), first, 0, List.of()));
+        StoredIndex changed =
+                first.offset() == lane.start()
+                        ? new StoredIndex(lane.id(), first, 0, index.roots())
+                                .replacing(node, next, gone + index.trimmedBytes())
+                        : index.replacing(node, next, gone);
+        stored.put(changed);
+        lanes.put(
+                lane.trimmed(dropPages(lane, next.offset()), lane.start(), gone - node.bytes())
+                        .with(lane.keeping(), changed.oldest()));
+    }
+
+    /**
+     * Removes the batches before {@code offset} from the pages, and returns the first page left.
+     */
+    private long dropPages(TopicPartition lane, long offset) {
+        long left = pageHolding(lane, offset);
+        for (long page = lane.firstPage(); page <= left; page++) {
+            List<BatchLocation> all = places(lane, page).all();
+            all.stream().filter(place -> place.offset() < offset).forEach(this::forgetDelayed);
+            if (page == left && all.get(0).offset() < offset) {
+                List<BatchLocation> rest =
+                        all.stream().filter(place -> place.offset() >= offset).toList();
+                pages.put(
+                        new IndexPage(
+                                IndexPage.Id.of(lane.id(), page),
+                                BatchLocations.pages(rest).get(0)));
+            }
+        }
+        removePages(lane, left);
+        return left;
+    }
+
+    /** Marks the batches that have {@code tag} as aborted, from {@code offset} on. */
+    void abort(TopicPartition lane, int tag, long offset) {
+        for (long page = pageHolding(lane, offset); page <= lane.lastPage(); page++) {
+            BatchLocations before = places(lane, page);
+            BatchLocations after = before.aborted(tag, offset);
+            if (!after.equals(before)) {
+                pages.put(new IndexPage(IndexPage.Id.of(lane.id(), page), after));
+            }
+        }
+    }
+
+    /** The size of the roots before {@code end}. */
+    long storedBytes(TopicPartition lane, long end) {
+        return stored.find(lane.id()).orElseThrow().roots().stream()
+                .filter(root -> root.end() <= end)
+                .mapToLong(IndexNode::bytes)
+                .sum();
+    }
+
+    /** The newest batch of a lane that is not empty. */
+    public BatchLocation newest(TopicPartition lane) {
+        BatchLocations places = places(lane, lane.lastPage());
+        return places.at(places.count() - 1);
+    }
+
+    /**
+     * Estimates the size of the stable batches from {@code offset} on that were appended by {@code
+     * timeNanos}. It leaves out the roots that have younger ones.
+     */
+    public long bytesUntil(TopicPartition lane, long offset, long timeNanos) {
+        long bytes = 0;
+        for (IndexNode root : stored.find(lane.id()).map(StoredIndex::roots).orElse(List.of())) {
+            bytes += root.end() > offset && root.lastAtNanos() <= timeNanos ? root.bytes() : 0;
+        }
+        long end = topics.stableEnd(lane);
+        long last = Math.min(lane.lastPage(), pageHolding(lane, offset) + 2 * IndexNode.PAGES);
+        for (long page = pageHolding(lane, offset); page <= last; page++) {
+            BatchLocations places = places(lane, page);
+            for (int i = places.holding(offset); i < places.count(); i++) {
+                BatchLocation place = places.at(i);
+                bytes += place.offset() < end && place.timeNanos() <= timeNanos ? place.bytes() : 0;
+            }
+        }
+        return bytes;
     }
 
     /** Removes the row of a batch that was delayed. */

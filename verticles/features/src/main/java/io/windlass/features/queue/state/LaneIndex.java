@@ -11,20 +11,27 @@ public final class LaneIndex {
     private final Optional<StoredIndex> stored;
     private final List<BatchLocations> pages;
     private final boolean isPartial;
+    private final long stableEnd;
+    private final long version;
 
     /**
      * The batches that retention removes from the stored part.
      *
      * @param first the first batch that stays
      * @param bytes the size of those before it
+     * @param version see {@link Compaction#version}
      */
-    public record Expiry(BatchLocation first, long bytes) {}
+    public record Expiry(BatchLocation first, long bytes, long version) {}
 
     LaneIndex(
             TopicPartition lane,
             Optional<StoredIndex> stored,
             List<BatchLocations> pages,
-            boolean isPartial) {
+            boolean isPartial,
+            long stableEnd,
+            long version) {
+        this.version = version;
+        this.stableEnd = stableEnd;
         this.isPartial = isPartial;
         this.lane = lane;
         this.stored = stored;
@@ -50,11 +57,24 @@ public final class LaneIndex {
         return pages.stream().mapToInt(BatchLocations::count).sum();
     }
 
+    /** The offset of the oldest open transaction, or else the end of the lane. */
+    public long stableEnd() {
+        return stableEnd;
+    }
+
     /**
-     * Visits the batches from the one that holds {@code offset} on, until the visitor says false.
+     * Visits the stable batches from the one that holds {@code offset} on, until the visitor says
+     * false.
      */
     public void walk(IndexNode.Reader reader, long offset, Predicate<BatchLocation> visitor) {
-        walk(reader, node -> node.end() <= offset, offset, visitor);
+        if (offset < stableEnd) {
+            walkAll(reader, offset, place -> place.offset() < stableEnd && visitor.test(place));
+        }
+    }
+
+    /** Like {@link #walk}, and goes on into open transactions. */
+    public void walkAll(IndexNode.Reader reader, long offset, Predicate<BatchLocation> visitor) {
+        walk(reader, node -> false, offset, visitor);
     }
 
     /** Locates the first batch that was appended at or after {@code timeNanos}, if any. */
@@ -101,7 +121,7 @@ public final class LaneIndex {
                     left[0] -= goes ? place.bytes() : 0;
                     return goes || !first.add(place);
                 });
-        return new Expiry(first.get(0), all - left[0] - index.trimmedBytes());
+        return new Expiry(first.get(0), all - left[0] - index.trimmedBytes(), version);
     }
 
     /**
@@ -117,7 +137,8 @@ public final class LaneIndex {
         List<BatchLocation> met = new ArrayList<>();
         walk(reader, isGone, 0, place -> place.offset() <= offset && met.add(place));
         BatchLocation first = met.remove(met.size() - 1);
-        return new Expiry(first, bytes[0] + met.stream().mapToLong(BatchLocation::bytes).sum());
+        return new Expiry(
+                first, bytes[0] + met.stream().mapToLong(BatchLocation::bytes).sum(), version);
     }
 
     private void walk(
@@ -125,9 +146,9 @@ public final class LaneIndex {
             Predicate<IndexNode> isSkipped,
             long offset,
             Predicate<BatchLocation> visitor) {
-        Walk walk = new Walk(reader, isSkipped, offset, visitor);
-        if (walk.nodes(stored.map(StoredIndex::roots).orElse(List.of()))) {
-            walk.pages(pages);
+        Walk walk = new Walk(reader, isSkipped, visitor);
+        if (walk.nodes(stored.map(StoredIndex::roots).orElse(List.of()), offset)) {
+            walk.pages(pages, offset);
         }
     }
 
@@ -135,13 +156,14 @@ public final class LaneIndex {
     private record Walk(
             IndexNode.Reader reader,
             Predicate<IndexNode> isSkipped,
-            long offset,
             Predicate<BatchLocation> visitor) {
-        boolean nodes(List<IndexNode> nodes) {
+        boolean nodes(List<IndexNode> nodes, long offset) {
             for (IndexNode node : nodes) {
-                if (!isSkipped.test(node)) {
+                // The summary of a node says nothing about a part of it.
+                if (node.end() > offset && (node.offset() < offset || !isSkipped.test(node))) {
                     IndexNode.Content content = reader.read(node);
-                    if (!nodes(content.children()) || !pages(content.places())) {
+                    long from = Math.max(offset, node.offset());
+                    if (!nodes(content.children(), from) || !pages(content.places(), from)) {
                         return false;
                     }
                 }
@@ -149,7 +171,7 @@ public final class LaneIndex {
             return true;
         }
 
-        boolean pages(List<BatchLocations> pages) {
+        boolean pages(List<BatchLocations> pages, long offset) {
             for (int page = 0; page < pages.size(); page++) {
                 BatchLocations places = pages.get(page);
                 boolean isBefore =

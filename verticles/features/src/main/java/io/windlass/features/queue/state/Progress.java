@@ -63,9 +63,17 @@ public record Progress(
                 .with(offset, back);
     }
 
-    /** Returns a copy that shows a negative offset as committed, and goes on at its position. */
-    public Progress showing(long offset) {
-        return new Progress(id, group, offset, next, note, deadAtNanos, spans);
+    /**
+     * Returns a copy after a commit by a client of Kafka. A negative offset is shown as it was;
+     * members by HTTP go on at the end for -1, and otherwise at the start.
+     */
+    public Progress committing(long offset, String otherNote, TopicPartition lane) {
+        Progress moved =
+                from(offset >= 0 ? offset : offset == -1 ? lane.end() : lane.start(), otherNote);
+        return offset >= 0
+                ? moved
+                : new Progress(
+                        id, group, offset, moved.next, otherNote, moved.deadAtNanos, moved.spans);
     }
 
     /** The committed offset, or the position if a negative one was committed. */

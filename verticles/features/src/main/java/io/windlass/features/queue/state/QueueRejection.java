@@ -79,7 +79,25 @@ public enum QueueRejection implements Rejection {
             413,
             Retry.NEVER,
             "The message is too large for HTTP: use a Kafka client,"
-                    + " or raise batches in memory.parts");
+                    + " or raise batches in memory.parts"),
+    /** Another producer has the transactional id, or none has had it for a week. */
+    PRODUCER_UNKNOWN(
+            1_860, 404, Retry.NEVER, "The producer id does not belong to the transactional id"),
+    /** The transaction has not begun, or has ended in another way. */
+    TRANSACTION_NOT_OPEN(1_861, 409, Retry.NEVER, "The producer has no open transaction"),
+    /** Some logs lack the markers of the last transaction. */
+    TRANSACTION_ENDING(1_862, 409, Retry.LATER, "The last transaction is still ending"),
+    /** A transaction has too many partitions, or a partition too many transactions. */
+    TRANSACTION_TOO_LARGE(
+            1_863,
+            422,
+            Retry.NEVER,
+            "The transaction is beyond the limits of a partition or a log"),
+    /** Compaction could not tell when the message may go. */
+    KEY_MISSING(1_864, 422, Retry.NEVER, "The topic is compacted: give each message a key"),
+    /** The topic has a lower limit than the node. */
+    BATCH_TOO_LARGE(
+            1_865, 413, Retry.NEVER, "The batch is larger than max.message.bytes of its topic");
 
     private final Terms terms;
 

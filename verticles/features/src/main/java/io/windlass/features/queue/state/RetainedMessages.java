@@ -28,9 +28,19 @@ public final class RetainedMessages {
         /** Whether the stored part of the index has delayed batches, which have no rows. */
         private boolean hasDelayed;
 
+        private Optional<Compaction> compaction = Optional.empty();
+
         Retained(TopicPartition lane) {
             this.start = lane.start();
             this.isEmpty = lane.isEmpty();
+        }
+
+        /**
+         * Whether it may need the offsets before {@code end} from the event at {@code sequence}.
+         */
+        boolean has(long end, long sequence) {
+            return end > start
+                    && compaction.filter(one -> one.hasReplaced(end, sequence)).isEmpty();
         }
     }
 
@@ -55,6 +65,8 @@ public final class RetainedMessages {
                                                 lane.hasDelayed =
                                                         index.roots().stream()
                                                                 .anyMatch(IndexNode::hasDelayed)));
+        Compaction.ROWS.forEach(
+                cut, row -> lane(row.lane()).ifPresent(lane -> lane.compaction = Optional.of(row)));
         forEachIndexed((lane, range) -> lane.since = Math.min(lane.since, range.first()));
     }
 
@@ -81,7 +93,7 @@ public final class RetainedMessages {
      */
     public boolean hasBatch(Topic.Id topic, int partition, long end, long sequence) {
         return lane(topic, partition)
-                .filter(lane -> end > lane.start && sequence >= lane.since)
+                .filter(lane -> lane.has(end, sequence) && sequence >= lane.since)
                 .isPresent();
     }
 
@@ -98,9 +110,12 @@ public final class RetainedMessages {
         return MessageIds.live(cut);
     }
 
-    /** Whether a node of a lane's index leads to retained messages. */
-    public boolean hasNode(TopicPartition.Id lane, IndexNode node) {
-        return lane(lane).filter(found -> node.end() > found.start).isPresent();
+    /**
+     * Whether a lane may need a node, a marker or a chunk that ends before {@code end} and was
+     * logged at {@code sequence}.
+     */
+    public boolean has(TopicPartition.Id lane, long end, long sequence) {
+        return lane(lane).filter(found -> found.has(end, sequence)).isPresent();
     }
 
     private void forEachIndexed(BiConsumer<Retained, EventRange> reader) {

@@ -4,6 +4,7 @@ import io.windlass.kernel.query.EventRange;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,19 +33,47 @@ public record StoredIndex(
         return roots.get(roots.size() - 1);
     }
 
-    /** The newest roots if they are enough for a node of the next level; otherwise none. */
-    List<IndexNode> mergeable() {
-        int from = roots.size() - IndexNode.CHILDREN;
-        return from >= 0 && roots.get(from).level() == newest().level()
-                ? roots.subList(from, roots.size())
+    /**
+     * The newest roots within the offsets {@code [from, to)} if they are enough for a node of the
+     * next level; otherwise none.
+     */
+    List<IndexNode> mergeable(long from, long to) {
+        List<IndexNode> some =
+                roots.stream().filter(root -> root.offset() >= from && root.end() <= to).toList();
+        int first = some.size() - IndexNode.CHILDREN;
+        return first >= 0 && some.get(first).level() == some.get(some.size() - 1).level()
+                ? some.subList(first, some.size())
                 : List.of();
+    }
+
+    /**
+     * Returns a copy in which {@code node} stands for its offsets.
+     *
+     * @param next the batch after it
+     * @param gone the size of the batches that it replaces
+     */
+    StoredIndex replacing(IndexNode node, BatchLocation next, long gone) {
+        List<IndexNode> all = new ArrayList<>(List.of(node));
+        long left = gone;
+        for (IndexNode root : roots) {
+            if (root.end() <= node.offset() || root.offset() >= node.end()) {
+                all.add(root);
+            } else if (root.end() > node.end()) {
+                all.add(root.from(next, left));
+            } else {
+                left -= root.bytes();
+            }
+        }
+        all.sort(Comparator.comparingLong(IndexNode::offset));
+        return new StoredIndex(lane, oldest, trimmedBytes, all);
     }
 
     /** Returns a copy in which {@code node} follows the roots, or replaces those that it holds. */
     StoredIndex with(IndexNode node) {
         List<IndexNode> all = new ArrayList<>(roots);
-        all.removeIf(root -> root.offset() >= node.offset());
+        all.removeIf(root -> root.offset() >= node.offset() && root.end() <= node.end());
         all.add(node);
+        all.sort(Comparator.comparingLong(IndexNode::offset));
         return new StoredIndex(lane, oldest, trimmedBytes, all);
     }
 
@@ -66,13 +95,8 @@ public record StoredIndex(
 
     /** The ranges of the events that are still needed. */
     List<EventRange> ranges() {
-        List<EventRange> ranges = new ArrayList<>();
-        for (IndexNode root : roots) {
-            long since = root.hasDelayed() ? 0 : oldest.sequence();
-            root.ranges().stream()
-                    .filter(range -> range.last() >= since)
-                    .forEach(range -> ranges.add(range.within(since, Long.MAX_VALUE)));
-        }
+        List<EventRange> ranges = new ArrayList<>(roots.get(0).rangesFrom(oldest));
+        roots.stream().skip(1).forEach(root -> ranges.addAll(root.ranges()));
         return ranges;
     }
 }

@@ -9,6 +9,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The queue's state: topics and the index of their messages in the log. */
@@ -30,9 +31,11 @@ public final class Topics {
                                     IdWindow.ROWS,
                                     UsedId.ROWS,
                                     TopicConfigs.ROWS,
+                                    Compaction.ROWS,
                                     OpenKeys.ROWS,
                                     Purge.ROWS),
                             Spreads.TABLES,
+                            Transactions.TABLES,
                             TimeBounds.TABLES)
                     .flatMap(List::stream)
                     .toList();
@@ -56,6 +59,8 @@ public final class Topics {
     public final Indexes indexes;
     public final MessageIds messageIds;
     public final Spreads spreads;
+    public final Compactions compactions;
+    public final Transactions transactions;
     public final TopicConfigs configs;
     public final Records<TopicPartition.Id, Purge> purges;
     public final TimeBounds timestamps;
@@ -72,7 +77,9 @@ public final class Topics {
 
         this.sentIds = SentId.ROWS.in(source);
         this.delayed = Delayed.ROWS.in(source);
-        this.indexes = new Indexes(source, lanes, delayed);
+        this.indexes = new Indexes(source, lanes, this);
+        this.compactions = new Compactions(source, this);
+        this.transactions = new Transactions(source, this);
         this.pages = indexes.pages;
         this.messageIds = new MessageIds(source, this);
         this.spreads = new Spreads(source, this);
@@ -148,6 +155,7 @@ public final class Topics {
             if (purges.contains(lane.id())) {
                 purges.remove(lane.id());
             }
+            compactions.remove(lane.id());
             if (lane.isEmpty()) {
                 IndexPage.Id last = IndexPage.Id.of(lane.id(), lane.lastPage());
                 if (pages.contains(last)) {
@@ -204,6 +212,26 @@ public final class Topics {
 
     public Optional<TopicPartition> lane(TopicPartition.Id id) {
         return lanes.find(id);
+    }
+
+    /** The name of a lane whose topic exists; committed rows only. */
+    public Optional<Broker.NamedPartition> name(TopicPartition.Id lane) {
+        return byNumber.between(lane.topic(), lane.topic(), 1).stream()
+                .findFirst()
+                .map(topic -> new Broker.NamedPartition(topic.id().topic(), lane.partition()));
+    }
+
+    /** Up to {@code limit} committed lanes, from a place that {@code seed} chooses. */
+    public List<TopicPartition> someLanes(long seed, int limit) {
+        long count = lanes.count();
+        return LongStream.range(0, Math.min(limit, count))
+                .mapToObj(i -> lanes.at((int) ((Math.floorMod(seed, count) + i) % count)))
+                .toList();
+    }
+
+    /** The offset below which no transaction is open. */
+    public long stableEnd(TopicPartition lane) {
+        return Math.max(lane.start(), transactions.firstOpen(lane.id()).orElse(lane.end()));
     }
 
     /**

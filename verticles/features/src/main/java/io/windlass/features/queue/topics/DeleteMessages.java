@@ -133,6 +133,7 @@ public record DeleteMessages(
             return Outcome.logged(new MessagesDeleted(this, start, state.indexes.allStored(lane)));
         }
         return located.filter(one -> one.lane.equals(lane.id()) && one.start == lane.start())
+                .filter(one -> one.expiry.version() == state.compactions.of(lane).version())
                 .map(
                         one ->
                                 Outcome.logged(

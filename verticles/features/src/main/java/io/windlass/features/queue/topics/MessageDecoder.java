@@ -1,7 +1,7 @@
 package io.windlass.features.queue.topics;
 
-import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.BatchException;
+import io.windlass.features.queue.batch.LoggedBatch;
 import io.windlass.features.queue.batch.RecordBatchReader;
 import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.LaneIndex;
@@ -31,7 +31,7 @@ public final class MessageDecoder {
     private long workLeft = Unpacker.BYTES_MAX;
     private long heldBytes;
 
-    /** Receives consecutive messages of a batch. */
+    /** Receives the messages of a batch in their order; compaction leaves gaps in the offsets. */
     @FunctionalInterface
     public interface Visitor {
         /** Takes a message, and returns whether it wants the next one. */
@@ -70,7 +70,8 @@ public final class MessageDecoder {
 
     /**
      * Reads the messages of a lane from {@code offset} on, until the reader is full, the visitor
-     * has enough or the index ends. It passes over messages that cannot be decoded.
+     * has enough or the index ends. It passes over markers, aborted messages and those that cannot
+     * be decoded, and stops before an open transaction.
      *
      * @return the offset to continue at
      */
@@ -103,28 +104,26 @@ public final class MessageDecoder {
      * @return the offset to continue at
      */
     public long read(BatchLocation place, long offset, Visitor visitor) {
-        Batch batch = log.batch(place);
-        long end = place.offset() + batch.count();
-        workLeft -= BATCH_WORK + batch.size();
+        LoggedBatch logged = log.batch(place);
+        workLeft -= BATCH_WORK + logged.batch().size();
+        if (!place.isVisible()) {
+            return logged.end();
+        }
         long[] next = {offset};
         Visitor noting =
                 (at, message) -> {
                     next[0] = at + 1;
                     return visitor.take(at, message);
                 };
-        try (RecordBatchReader records = new RecordBatchReader(batch, unpacker)) {
+        try (RecordBatchReader records = new RecordBatchReader(logged.batch(), unpacker)) {
             try {
-                for (long at = place.offset(); at < offset; at++) {
-                    records.next();
-                    records.skip();
-                }
-                return visit(records, offset, end, noting);
+                return visit(records, logged, offset, noting);
             } finally {
                 workLeft -= records.position();
             }
         } catch (BatchException unreadable) {
             if (!unreadable.isTooLarge()) {
-                return end;
+                return logged.end();
             }
             // Kafka's clients can read it, so it must not be skipped.
             reserve(Integer.MAX_VALUE, next[0]);
@@ -132,18 +131,32 @@ public final class MessageDecoder {
         }
     }
 
-    private long visit(RecordBatchReader records, long offset, long end, Visitor visitor)
+    private long visit(RecordBatchReader records, LoggedBatch logged, long offset, Visitor visitor)
             throws BatchException {
-        long at = offset;
-        boolean wantsMore = true;
-        while (wantsMore && at < end && bytesLeft > 0 && reserve(records.next(), at)) {
+        long next = offset;
+        for (int left = logged.batch().count(); left > 0; left--) {
+            if (bytesLeft <= 0) {
+                return next;
+            }
+            int bytes = records.next();
+            long at = logged.offset() + records.offsetDelta();
+            if (at < offset) {
+                records.skip();
+                continue;
+            }
+            if (!reserve(bytes, at)) {
+                return at;
+            }
             KeyedValue message = records.message();
             long objects = (long) OBJECT_BYTES * message.headers().size();
             hold(objects);
             bytesLeft -= message.bytes() + objects + 1;
-            wantsMore = visitor.take(at++, message);
+            next = at + 1;
+            if (!visitor.take(at, message)) {
+                return next;
+            }
         }
-        return at;
+        return logged.end();
     }
 
     /** Takes the memory for a message; if there is none, the reader is full. */

@@ -1,7 +1,7 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.base.check.Invariant;
-import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.batch.LoggedBatch;
 import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.IndexNode;
 import io.windlass.features.queue.state.Topics;
@@ -39,7 +39,7 @@ public final class QueueLog implements IndexNode.Reader {
         }
     }
 
-    QueueLog(LoggedEvents<Topics> log) {
+    public QueueLog(LoggedEvents<Topics> log) {
         this.log = log;
     }
 
@@ -61,17 +61,26 @@ public final class QueueLog implements IndexNode.Reader {
     }
 
     /** The batch at {@code place}. */
-    public Batch batch(BatchLocation place) {
-        return ((Sent) event(place.sequence())).cause().parts().get(place.part()).batch();
+    public LoggedBatch batch(BatchLocation place) {
+        Event<Topics> event = event(place.sequence());
+        return event instanceof Sent sent
+                ? new LoggedBatch(place.offset(), sent.cause().parts().get(place.part()).batch())
+                : ((BatchEvent) event).batch(place);
     }
 
     @Override
     public IndexNode.Content read(IndexNode node) {
-        return ((IndexStored) event(node.sequence())).made().content();
+        Event<Topics> event = event(node.sequence());
+        return event instanceof IndexStored stored
+                ? stored.made().content()
+                : IndexNode.Content.of(((BatchEvent) event).places(node.sequence()));
     }
 
-    /** After a restart the rows can be older than the trim that let an event go. */
-    private Event<Topics> event(long sequence) {
+    /**
+     * The event that an index names. After a restart the rows can be older than the trim that let
+     * an event go.
+     */
+    public Event<Topics> event(long sequence) {
         if (sequence != lastSequence) {
             lastSequence = sequence;
             last = Optional.empty();

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** The events that the queue reads back: sends with a retained message, and nodes of indexes. */
+/** The events that the queue reads back: those with a retained batch, and nodes of indexes. */
 public record RetainedEvents(RetainedMessages messages) implements NeededEvents<Topics> {
     public static NeededEvents<Topics> in(Cut cut) {
         return new RetainedEvents(new RetainedMessages(cut));
@@ -28,7 +28,10 @@ public record RetainedEvents(RetainedMessages messages) implements NeededEvents<
     @Override
     public boolean contains(Event<Topics> event, long sequence) {
         if (event instanceof IndexStored stored) {
-            return messages.hasNode(stored.cause().lane(), stored.made().node());
+            return messages.has(stored.cause().lane(), stored.made().node().end(), sequence);
+        }
+        if (event instanceof BatchEvent holder) {
+            return holder.isRetained(messages, sequence);
         }
         return event instanceof Sent sent
                 && IntStream.range(0, sent.puts().size())

@@ -2,10 +2,13 @@ package io.windlass.features.queue.topics;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.SentId;
 import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.TopicConfig;
+import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -69,15 +72,62 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         if (parts.stream().anyMatch(part -> !state.spreads.isHere(found.get(), part.partition))) {
             return Outcome.answered(SharedTable.STALE);
         }
-        Optional<QueueRejection> refusal = producerRefusal(state, found.get());
+        TopicConfig config = state.configs.of(found.get());
+        Optional<QueueRejection> refusal =
+                refusal(config)
+                        .or(() -> transactionRefusal(state, found.get()))
+                        .or(() -> producerRefusal(state, found.get()));
         if (refusal.isPresent()) {
             return Outcome.refused(refusal.get());
         }
         List<Sent.Put> puts = new Putting(state, found.get(), moment).all(parts);
-        Sent sent = new Sent(this, puts);
+        Sent sent = new Sent(config.isLogAppendTime() ? stamped(moment) : this, puts);
         return puts.stream().anyMatch(Sent.Put::isNew)
                 ? logged(sent, state, found.get(), moment)
                 : Outcome.answered(sent.answer(state, moment));
+    }
+
+    /**
+     * At its default the size has no effect, because HTTP takes larger batches than Kafka's
+     * clients.
+     */
+    private Optional<QueueRejection> refusal(TopicConfig config) {
+        int bytesMax = config.maxMessageBytes();
+        if (bytesMax < Batch.BYTES_MAX
+                && parts.stream().anyMatch(part -> part.batch.size() > bytesMax)) {
+            return Optional.of(QueueRejection.BATCH_TOO_LARGE);
+        }
+        return config.isCompacted() && parts.stream().anyMatch(part -> part.batch.lacksKey())
+                ? Optional.of(QueueRejection.KEY_MISSING)
+                : Optional.empty();
+    }
+
+    private Optional<QueueRejection> transactionRefusal(Topics state, Topic found) {
+        Part first = parts.get(0);
+        return first.batch.isTransactional()
+                ? state.transactions.refusal(
+                        topic.tenant(),
+                        new TopicPartition.Id(found.number(), first.partition),
+                        first.batch)
+                : Optional.empty();
+    }
+
+    /** Returns a copy whose messages have the time at which they come to their partitions. */
+    private Send stamped(Moment moment) {
+        List<Part> all = new ArrayList<>();
+        for (Part part : parts) {
+            long millis =
+                    Math.max(moment.timeNanos(), part.deliverAtNanos)
+                            / BatchLocation.NANOS_PER_MILLI;
+            all.add(
+                    new Part(
+                            part.partition,
+                            part.id,
+                            part.deliverAtNanos,
+                            part.indexes,
+                            part.batch.withAppendTime(millis)));
+        }
+        return new Send(topic, all);
     }
 
     /** The refusal of a message for a partition that a topic with {@code partitions} lacks. */

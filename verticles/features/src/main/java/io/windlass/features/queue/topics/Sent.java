@@ -1,5 +1,6 @@
 package io.windlass.features.queue.topics;
 
+import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.Delayed;
 import io.windlass.features.queue.state.QueueEvent;
@@ -85,7 +86,10 @@ public record Sent(Send cause, List<Put> puts) implements QueueEvent {
             BatchLocation place =
                     new BatchLocation(
                             put.offset, moment.sequence(), part, bytes, moment.timeNanos());
-            state.append(lane, place, sent.batch().count());
+            state.append(
+                    lane,
+                    state.transactions.add(topic.id().tenant(), lane.id(), sent.batch(), place),
+                    sent.batch().count());
             state.count(lane, sent.batch(), place);
             state.timestamps.add(
                     lane, place, sent.batch().count(), sent.batch().maxTimestampMillis());
@@ -99,13 +103,23 @@ public record Sent(Send cause, List<Put> puts) implements QueueEvent {
             Put put = puts.get(i);
             List<Integer> indexes = cause.parts().get(i).indexes();
             if (indexes.isEmpty()) {
-                results.put(i, result(put.partition, put.offset));
+                results.put(i, produced(put, cause.parts().get(i).batch()));
             }
             for (int behind = 0; behind < indexes.size(); behind++) {
                 results.put(indexes.get(behind), result(put.partition, put.offset + behind));
             }
         }
         return Answer.done(out -> out.list("results", List.copyOf(results.values())));
+    }
+
+    /** The result for a client of Kafka. */
+    private static Document produced(Put put, Batch batch) {
+        return out -> {
+            result(put.partition, put.offset).write(out);
+            if (batch.hasAppendTime()) {
+                out.number("append_time", batch.maxTimestampMillis());
+            }
+        };
     }
 
     public static Document result(int partition, long offset) {

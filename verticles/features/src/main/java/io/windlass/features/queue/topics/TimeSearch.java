@@ -1,6 +1,7 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.batch.LoggedBatch;
 import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.TimeBounds;
@@ -79,6 +80,7 @@ public record TimeSearch(Unpacker unpacker, TopicPartition.Id lane, long timeMil
         long first = Math.max(offset, found.map(TopicPartition::start).orElse(0L));
         Optional<TimeBounds.Run> run =
                 found.stream()
+                        .filter(one -> first < rows.stableEnd(one))
                         .flatMap(one -> rows.timestamps.runs(one).stream())
                         .filter(one -> one.to() > first && one.maxMillis() >= timeMillis)
                         .findFirst();
@@ -132,8 +134,9 @@ public record TimeSearch(Unpacker unpacker, TopicPartition.Id lane, long timeMil
 
         /** Returns whether the next batch is wanted. */
         boolean visit(BatchLocation place) {
-            Batch batch = reader.log().batch(place);
-            long end = place.offset() + batch.count();
+            LoggedBatch logged = reader.log().batch(place);
+            Batch batch = logged.batch();
+            long end = logged.end();
             // Earlier versions stored batches that left their highest timestamp out.
             boolean isOlder =
                     batch.maxTimestampMillis() >= 0 && batch.maxTimestampMillis() < timeMillis;

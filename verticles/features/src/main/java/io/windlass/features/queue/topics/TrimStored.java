@@ -33,6 +33,7 @@ public record TrimStored(
         boolean isUnchanged =
                 state.lane(lane)
                         .filter(found -> found.start() == start && found.keeping().equals(keeping))
+                        .filter(found -> state.compactions.of(found).version() == expiry.version())
                         .isPresent();
         return isUnchanged && expiry.first().offset() > start
                 ? Outcome.logged(new StoredTrimmed(this))

@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -30,6 +31,11 @@ public final class Batches {
         @Override
         public InputStream open(int codec, ByteBuffer packed) throws IOException {
             return new GZIPInputStream(new ByteArrayInputStream(Bytes.array(packed)));
+        }
+
+        @Override
+        public OutputStream pack(int codec, OutputStream target) throws IOException {
+            return new GZIPOutputStream(target);
         }
 
         @Override
@@ -90,5 +96,29 @@ public final class Batches {
                 Hashes.crc32c(
                         Bytes.array(batch), Batch.ATTRIBUTES, batch.capacity() - Batch.ATTRIBUTES);
         return new Batch(batch.putInt(Batch.CRC, crc));
+    }
+
+    /** The pieces of a fetch in one buffer. */
+    public static ByteBuffer joined(List<ByteBuffer> pieces) {
+        ByteBuffer all = ByteBuffer.allocate(pieces.stream().mapToInt(ByteBuffer::remaining).sum());
+        pieces.forEach(piece -> all.put(piece.duplicate()));
+        return all.flip();
+    }
+
+    /**
+     * A copy that a producer sends in a transaction; {@code number} is that of its first message.
+     */
+    public static Batch transactional(Batch plain, long producer, int epoch, int number) {
+        return Batch.sealed(
+                plain.copy()
+                        .putShort(Batch.ATTRIBUTES, (short) (plain.codec() | Batch.TRANSACTIONAL))
+                        .putLong(Batch.PRODUCER, producer)
+                        .putShort(Batch.PRODUCER_EPOCH, (short) epoch)
+                        .putInt(Batch.PRODUCER_SEQUENCE, number));
+    }
+
+    /** Whether consumers pass over a batch because it is a marker. */
+    public static boolean isControl(Batch batch) {
+        return (batch.bytes().getShort(Batch.ATTRIBUTES) & Batch.CONTROL) != 0;
     }
 }

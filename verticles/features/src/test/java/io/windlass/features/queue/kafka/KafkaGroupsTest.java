@@ -95,8 +95,13 @@ class KafkaGroupsTest {
     void aBatchThatIsTooLargeIsToldApartFromABrokenOne() {
         Broker.NamedPartition lane = new Broker.NamedPartition("orders", 0);
         assertTrue(
-                broker.append(0, lane, new byte[2 << 20]).toString().contains("command-too-large"));
-        assertTrue(broker.append(0, lane, new byte[80]).toString().contains("unsound-batch"));
+                broker.append(0, lane, ByteBuffer.allocate(2 << 20))
+                        .toString()
+                        .contains("command-too-large"));
+        assertTrue(
+                broker.append(0, lane, ByteBuffer.allocate(80))
+                        .toString()
+                        .contains("unsound-batch"));
     }
 
     @Test

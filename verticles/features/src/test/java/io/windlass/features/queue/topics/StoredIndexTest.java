@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.queue.Shop;
+import io.windlass.features.queue.batch.Batches;
 import io.windlass.features.queue.kafka.KafkaBroker;
 import io.windlass.features.queue.state.IndexNode;
 import io.windlass.features.queue.state.TopicPartition;
@@ -84,11 +85,11 @@ class StoredIndexTest {
                         .fetch(
                                 0,
                                 List.of(wanted),
-                                new Broker.FetchLimits(1, 1 << 20, 0),
+                                new Broker.FetchLimits(1, 1 << 20, 0, false),
                                 found::addAll),
                 List.of(shop.live()));
 
-        ByteBuffer batches = found.get(0).batches();
+        ByteBuffer batches = Batches.joined(found.get(0).batches());
         long next = 5;
         for (int at = 0; at < batches.limit(); at += 12 + batches.getInt(at + 8)) {
             assertEquals(next++, batches.getLong(at));

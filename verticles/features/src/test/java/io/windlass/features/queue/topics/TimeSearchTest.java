@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.features.queue.Shop;
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.BatchWriter;
-import io.windlass.features.queue.batch.Bytes;
 import io.windlass.features.queue.kafka.KafkaBroker;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
@@ -132,8 +131,7 @@ class TimeSearchTest {
     }
 
     private void append(Batch batch) {
-        var intent =
-                (Read.Good<Verb.Intent<Topics>>) broker.append(0, LANE, Bytes.array(batch.bytes()));
+        var intent = (Read.Good<Verb.Intent<Topics>>) broker.append(0, LANE, batch.bytes());
         shop.live().submit(intent.value().command());
         shop.live().commitAll();
     }

@@ -20,6 +20,9 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
     /** The time that asks {@link #offsets} for the offset of the next new message. */
     long LATEST = -1;
 
+    /** The time that asks {@link #offsets} for the offset below which no transaction is open. */
+    long STABLE = Long.MIN_VALUE;
+
     /** The time that asks {@link #offsets} for the offset of the oldest message. */
     long EARLIEST = -2;
 
@@ -45,8 +48,14 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
      *
      * @param bytesMin the answer waits up to {@code waitNanos} for this many bytes
      * @param bytesMax of all partitions; a larger first batch is returned nevertheless
+     * @param isCommitted whether open and aborted transactions are left out
      */
-    record FetchLimits(int bytesMin, int bytesMax, long waitNanos) {}
+    record FetchLimits(int bytesMin, int bytesMax, long waitNanos, boolean isCommitted) {
+        /** Returns a copy with other limits. */
+        public FetchLimits with(int otherMin, int otherMax, long otherNanos) {
+            return new FetchLimits(otherMin, otherMax, otherNanos, isCommitted);
+        }
+    }
 
     /**
      * The fetch result for one partition.
@@ -54,7 +63,9 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
      * @param trouble the code of a refusal, empty if there is none
      * @param start the oldest offset that is kept
      * @param end the offset that the next message gets
-     * @param batches record batches as they were produced, with their offsets
+     * @param stableEnd the offset below which no transaction is open
+     * @param batches the bytes of record batches with their offsets, in pieces that must not be
+     *     modified
      * @param hasMore whether further batches did not fit into the answer
      */
     record Found(
@@ -62,7 +73,8 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
             Optional<String> trouble,
             long start,
             long end,
-            ByteBuffer batches,
+            long stableEnd,
+            List<ByteBuffer> batches,
             boolean hasMore) {}
 
     /**
@@ -75,11 +87,12 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
 
     /**
      * Adds a record batch. Its answer has the member {@code results} with the {@code offset}. The
-     * call checks every record, so a compressed batch needs a worker.
+     * call checks every record, so a compressed batch needs a worker. The command keeps the bytes,
+     * and may change their header.
      *
      * @return the command, or an error if {@code batch} is not a valid record batch
      */
-    Read<Verb.Intent<S>> append(int tenant, NamedPartition lane, byte[] batch);
+    Read<Verb.Intent<S>> append(int tenant, NamedPartition lane, ByteBuffer batch);
 
     /** Reads record batches of several partitions; the results have the order of {@code wanted}. */
     Plan<S> fetch(
@@ -98,4 +111,7 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
 
     /** Allocates the id of an idempotent producer, returned in the member {@code producer}. */
     Verb.Intent<S> numberProducer(int tenant);
+
+    /** The requests of transactional producers. */
+    TransactionCoordinator<S> transactions();
 }

@@ -3,6 +3,7 @@ package io.windlass.kernel.spi.queue;
 import io.windlass.kernel.ports.MemoryPool;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
 /** Decompresses the records of Kafka's batches, within a part of the memory budget. Any thread. */
@@ -20,6 +21,9 @@ public interface Unpacker {
      */
     InputStream open(int codec, ByteBuffer packed) throws IOException;
 
+    /** Opens a stream that compresses into {@code target}; closing it writes the rest. */
+    OutputStream pack(int codec, OutputStream target) throws IOException;
+
     /**
      * The memory that {@link #open} will take, judged from the headers in {@code packed}.
      *
@@ -34,6 +38,11 @@ public interface Unpacker {
     record Plain(MemoryPool memory) implements Unpacker {
         @Override
         public InputStream open(int codec, ByteBuffer packed) throws IOException {
+            throw new IOException("no codec " + codec);
+        }
+
+        @Override
+        public OutputStream pack(int codec, OutputStream target) throws IOException {
             throw new IOException("no codec " + codec);
         }
 

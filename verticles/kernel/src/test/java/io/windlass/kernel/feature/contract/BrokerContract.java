@@ -100,7 +100,8 @@ final class BrokerContract {
     private static <S> void append(Broker<S> broker, LiveRun<S> live, Random random) {
         byte[] batch = SampleBatch.of(random.nextInt(3), random.nextInt(3));
         Broker.NamedPartition lane = new Broker.NamedPartition("orders", 0);
-        if (broker.append(0, lane, batch) instanceof Read.Good<Verb.Intent<S>> good) {
+        if (broker.append(0, lane, ByteBuffer.wrap(batch))
+                instanceof Read.Good<Verb.Intent<S>> good) {
             submit(live, good.value());
         } else {
             throw new AssertionError("a sound batch is refused");

@@ -344,7 +344,8 @@ public final class FeatureContract {
         }
     }
 
-    private static <S> void checkReplay(Feature<S> feature, LiveRun<S> live, int snapshotAt) {
+    /** Checks that the log of a run, also after a snapshot at an event, leads to its rows. */
+    public static <S> void checkReplay(Feature<S> feature, LiveRun<S> live, int snapshotAt) {
         byte[] expected = SavedTables.save(live.tables());
         Tables replayed = new Tables(feature.tables());
         replay(feature, live, replayed, 0, snapshotAt);

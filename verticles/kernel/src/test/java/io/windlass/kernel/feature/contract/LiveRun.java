@@ -52,7 +52,7 @@ public final class LiveRun<S> {
     private final List<Entry> log = new ArrayList<>();
     private final ArrayDeque<Integer> sealed = new ArrayDeque<>();
     private int committedCount;
-    private long time = FIRST_NANOS;
+    long time = FIRST_NANOS;
     private Optional<LiveRun<S>> neighbour = Optional.empty();
     private boolean replayed;
     private boolean fallsBack;

@@ -31,7 +31,8 @@ public final class Plans {
         return ((Plan.Done<S>) step).answer();
     }
 
-    private static <S> Plan.Step<S> next(Plan.Step<S> step, CalledGroup<S> group) {
+    /** Takes one step that is not routed by an intent. */
+    public static <S> Plan.Step<S> next(Plan.Step<S> step, CalledGroup<S> group) {
         List<LiveRun<S>> partitions = group.partitions();
         if (step instanceof Plan.Query<S> query) {
             return query.then().apply(group.ask(query.asking()));

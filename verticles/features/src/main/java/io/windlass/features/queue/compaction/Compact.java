@@ -1,0 +1,56 @@
+package io.windlass.features.queue.compaction;
+
+import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.batch.LoggedBatch;
+import io.windlass.features.queue.state.Compactions;
+import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.TopicPartition;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+
+/**
+ * Replaces batches of a lane by what compaction has left of them. Sent by the node.
+ *
+ * @param pieces at least one; the last ends where {@code extent} does
+ */
+@Message(value = 0x0840, format = 3)
+public record Compact(TopicPartition.Id lane, Compactions.Extent extent, List<Piece> pieces)
+        implements QueueCommand {
+    /**
+     * A batch that has its base offset in its header.
+     *
+     * @param appendedAtNanos when it came to its partition
+     * @param cleanedAtNanos since when no earlier message has any of its keys; 0 if one may
+     */
+    record Piece(long appendedAtNanos, long cleanedAtNanos, Batch batch) {
+        LoggedBatch logged() {
+            return new LoggedBatch(batch.baseOffset(), batch);
+        }
+    }
+
+    @Override
+    public int bytes() {
+        return pieces.stream().mapToInt(piece -> piece.batch.size() + Batch.HEAD).sum();
+    }
+
+    /** The copy comes before the gain, so a full disk takes only one that is well worth it. */
+    @Override
+    public boolean isFreeing() {
+        return 2L * bytes() <= extent.goneBytes();
+    }
+
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        boolean isNext =
+                state.lane(lane)
+                        .filter(found -> state.configs.of(lane.topic()).isCompacted())
+                        .filter(found -> state.compactions.of(found).cursor(found) == extent.from())
+                        .filter(found -> state.compactions.of(found).takes(extent.mappedEnd()))
+                        .isPresent();
+        return isNext ? Outcome.logged(new Compacted(this)) : Outcome.answered(Logs.DONE);
+    }
+}

@@ -1,0 +1,188 @@
+package io.windlass.features.queue.kafka;
+
+import io.windlass.features.queue.state.BatchLocation;
+import io.windlass.features.queue.state.Enlistment;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.Transaction;
+import io.windlass.features.queue.transactions.CoordinatorCommand;
+import io.windlass.features.queue.transactions.TransactionPlans;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.ReaderGroups;
+import io.windlass.kernel.spi.queue.TransactionCoordinator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Transactions as Kafka's clients see them. */
+record KafkaTransactions(KafkaBroker broker) implements TransactionCoordinator<Topics> {
+    private Logs logs(int tenant, int count) {
+        return new Logs(tenant, count, broker.spread());
+    }
+
+    private static Transaction.Id id(Transactor transactor) {
+        return new Transaction.Id(transactor.tenant(), transactor.name());
+    }
+
+    private static Transaction.Session session(Transactor transactor) {
+        return new Transaction.Session(transactor.producer(), transactor.epoch());
+    }
+
+    @Override
+    public Plan<Topics> init(Transactor asker, int timeoutMillis) {
+        return count ->
+                TransactionPlans.init(
+                        logs(asker.tenant(), count),
+                        new CoordinatorCommand.InitTransactions(
+                                id(asker), timeoutMillis, session(asker), -1),
+                        broker.numberProducer(asker.tenant()));
+    }
+
+    @Override
+    public Plan<Topics> extend(
+            Transactor transactor,
+            List<Broker.NamedPartition> lanes,
+            Consumer<List<Broker.NamedPartition>> missing) {
+        return count ->
+                TransactionPlans.extend(
+                        logs(transactor.tenant(), count),
+                        id(transactor),
+                        session(transactor),
+                        lanes,
+                        missing,
+                        () -> new Plan.Done<>(Logs.DONE));
+    }
+
+    @Override
+    public Plan<Topics> stage(
+            Transactor transactor,
+            ReaderGroups.MemberId member,
+            List<ReaderGroups.Committed> offsets) {
+        return count ->
+                TransactionPlans.stage(
+                        logs(transactor.tenant(), count),
+                        id(transactor),
+                        session(transactor),
+                        member,
+                        offsets);
+    }
+
+    @Override
+    public Plan<Topics> end(Transactor transactor, boolean isCommit) {
+        return count ->
+                TransactionPlans.end(
+                        logs(transactor.tenant(), count),
+                        new CoordinatorCommand.EndTransaction(
+                                id(transactor), session(transactor), isCommit));
+    }
+
+    private record FindUnstable(Group.Id group)
+            implements RowLookup<Topics, List<Broker.NamedPartition>> {
+        @Override
+        public List<Broker.NamedPartition> read(Topics rows, Moment now) {
+            return rows.transactions.unstable(group);
+        }
+    }
+
+    @Override
+    public Plan<Topics> unstable(
+            ReaderGroups.GroupId group,
+            List<Broker.NamedPartition> lanes,
+            Consumer<List<Broker.NamedPartition>> receiver) {
+        FindUnstable find = new FindUnstable(new Group.Id(group.tenant(), group.group()));
+        return count -> {
+            Logs logs = logs(group.tenant(), count);
+            if (lanes.isEmpty()) {
+                return logs.readAll(find, found -> tell(receiver, found));
+            }
+            List<Broker.NamedPartition> onePerLog =
+                    logs.split(lanes, lane -> lane).values().stream()
+                            .map(part -> part.get(0))
+                            .toList();
+            return logs.lookUpLanes(
+                    onePerLog, lane -> lane, lane -> find, found -> tell(receiver, found));
+        };
+    }
+
+    private record FindIds(int tenant, Optional<String> name)
+            implements RowLookup<Topics, List<TransactionState>> {
+        @Override
+        public List<TransactionState> read(Topics rows, Moment now) {
+            Stream<Transaction> found =
+                    name.isPresent()
+                            ? rows
+                                    .transactions
+                                    .ids
+                                    .find(new Transaction.Id(tenant, name.get()))
+                                    .stream()
+                            : rows
+                                    .transactions
+                                    .idsByDueTime
+                                    .between(0, Long.MAX_VALUE, Integer.MAX_VALUE)
+                                    .stream()
+                                    .filter(row -> row.id().tenant() == tenant);
+            return found.map(this::state).toList();
+        }
+
+        private TransactionState state(Transaction row) {
+            return new TransactionState(
+                    new Transactor(
+                            tenant,
+                            row.id().name(),
+                            row.session().producer(),
+                            row.session().epoch()),
+                    row.told(),
+                    row.timeoutMillis(),
+                    row.phase() == Transaction.Phase.EMPTY
+                            ? -1
+                            : row.beganAtNanos() / BatchLocation.NANOS_PER_MILLI);
+        }
+    }
+
+    @Override
+    public Plan<Topics> find(
+            int tenant, List<String> names, Consumer<List<TransactionState>> receiver) {
+        return count ->
+                names.isEmpty()
+                        ? logs(tenant, count)
+                                .readAll(
+                                        new FindIds(tenant, Optional.empty()),
+                                        found -> tell(receiver, found))
+                        : logs(tenant, count)
+                                .lookUp(
+                                        names,
+                                        name -> name,
+                                        name -> new FindIds(tenant, Optional.of(name)),
+                                        found -> tell(receiver, found));
+    }
+
+    private record FindWritten(Enlistment.Id id)
+            implements RowLookup<Topics, List<Broker.NamedPartition>> {
+        @Override
+        public List<Broker.NamedPartition> read(Topics rows, Moment now) {
+            return rows.transactions.enlistments.find(id).stream()
+                    .flatMap(row -> row.lanes().stream())
+                    .flatMap(lane -> rows.name(lane).stream())
+                    .toList();
+        }
+    }
+
+    @Override
+    public Plan<Topics> partitions(
+            int tenant, long producer, Consumer<List<Broker.NamedPartition>> receiver) {
+        return count ->
+                logs(tenant, count)
+                        .readAll(
+                                new FindWritten(new Enlistment.Id(tenant, producer)),
+                                found -> tell(receiver, found));
+    }
+
+    private static <T> Plan.Step<Topics> tell(Consumer<List<T>> receiver, List<List<T>> parts) {
+        return Logs.tell(receiver, parts.stream().flatMap(List::stream).toList());
+    }
+}

@@ -1,0 +1,228 @@
+package io.windlass.features.queue.state;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.batch.Batch;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.ReaderGroups;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+
+/** The transactions that this log coordinates, and those that have messages or offsets in it. */
+public final class Transactions {
+    /** With the three other tags, as many as the index can tell apart. */
+    private static final int WRITERS_MAX = 1_000;
+
+    private static final RecordTable<TopicPartition.Id, Writers> WRITERS =
+            RecordTable.of("open-transactions", TopicPartition.Id.class, Writers.class)
+                    .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
+    private static final RecordTable<Staged.Id, Staged> STAGED =
+            RecordTable.of("staged-offsets", Staged.Id.class, Staged.class)
+                    .ownedBy(Topic.ROWS, Topic::number, row -> row.id().progress().topic());
+
+    static final List<RowType<?>> TABLES =
+            List.of(Transaction.ROWS, Enlistment.ROWS, WRITERS, STAGED);
+
+    public final Records<Transaction.Id, Transaction> ids;
+    public final SortedRecords<Transaction> idsByDueTime;
+    public final Records<Enlistment.Id, Enlistment> enlistments;
+    public final SortedRecords<Enlistment> enlistmentsByEnd;
+
+    private final Records<TopicPartition.Id, Writers> writers;
+    private final Records<Staged.Id, Staged> staged;
+    private final SortedRecords<Staged> stagedByGroup;
+    private final Topics topics;
+
+    /** The open transactions of a lane, in the order of their first offsets. */
+    record Writers(
+            TopicPartition.Id lane,
+            @Property(value = "The transactions.", max = WRITERS_MAX) List<Writer> all) {}
+
+    /** An open transaction in a lane; its batches have {@code tag} in the index. */
+    record Writer(long producer, int epoch, int tag, long offset) {}
+
+    /** An offset of a group that counts when its transaction commits. */
+    record Staged(Id id, String group, String topic, long offset, String note) {
+        record Id(Progress.Id progress, long producer) {}
+    }
+
+    Transactions(TableSource source, Topics topics) {
+        this.topics = topics;
+        this.ids = Transaction.ROWS.in(source);
+        this.idsByDueTime = ids.sortedBy(Transaction::dueAtNanos);
+        this.enlistments = Enlistment.ROWS.in(source);
+        this.enlistmentsByEnd = enlistments.sortedBy(Enlistment::endsAtNanos);
+        this.writers = WRITERS.in(source);
+        this.staged = STAGED.in(source);
+        this.stagedByGroup = staged.sortedBy(row -> row.id().progress().group().high());
+    }
+
+    private List<Writer> writers(TopicPartition.Id lane) {
+        return writers.find(lane).map(Writers::all).orElse(List.of());
+    }
+
+    private Optional<Writer> writer(TopicPartition.Id lane, long producer) {
+        return writers(lane).stream().filter(one -> one.producer == producer).findFirst();
+    }
+
+    /** The first offset of the oldest open transaction of a lane, if it has one. */
+    Optional<Long> firstOpen(TopicPartition.Id lane) {
+        return writers.find(lane).map(row -> row.all.get(0).offset);
+    }
+
+    /** The reason why a producer has no open transaction here in this epoch. */
+    public Optional<QueueRejection> refusal(Enlistment.Id id, int epoch) {
+        Optional<Enlistment> found = enlistments.find(id);
+        if (found.filter(one -> one.epoch() > epoch).isPresent()) {
+            return Optional.of(QueueRejection.PRODUCER_FENCED);
+        }
+        return found.filter(one -> one.epoch() == epoch && one.isOpen()).isPresent()
+                ? Optional.empty()
+                : Optional.of(QueueRejection.TRANSACTION_NOT_OPEN);
+    }
+
+    /** The reason why a lane refuses a transactional batch. */
+    public Optional<QueueRejection> refusal(int tenant, TopicPartition.Id lane, Batch batch) {
+        if (writer(lane, batch.producer())
+                .filter(one -> one.epoch == batch.producerEpoch())
+                .isPresent()) {
+            return Optional.empty();
+        }
+        Enlistment.Id id = new Enlistment.Id(tenant, batch.producer());
+        return refusal(id, batch.producerEpoch())
+                .or(
+                        () ->
+                                writers(lane).size() >= WRITERS_MAX
+                                                || enlistments.find(id).orElseThrow().lanes().size()
+                                                        >= Enlistment.LANES_MAX
+                                        ? Optional.of(QueueRejection.TRANSACTION_TOO_LARGE)
+                                        : Optional.empty());
+    }
+
+    /**
+     * Adds a batch to its transaction, if it has one. An earlier version may have logged it for
+     * this one without a check; then it has none.
+     *
+     * @return its location for the index
+     */
+    public BatchLocation add(int tenant, TopicPartition.Id lane, Batch batch, BatchLocation place) {
+        if (!batch.isTransactional()) {
+            return place;
+        }
+        return writer(lane, batch.producer())
+                .or(
+                        () ->
+                                enlistments
+                                        .find(new Enlistment.Id(tenant, batch.producer()))
+                                        .filter(Enlistment::isOpen)
+                                        .map(open -> begin(open, lane, place.offset())))
+                .map(writer -> place.tagged(writer.tag))
+                .orElse(place);
+    }
+
+    private Writer begin(Enlistment open, TopicPartition.Id lane, long offset) {
+        List<Writer> all = new ArrayList<>(writers(lane));
+        BitSet used = new BitSet();
+        all.forEach(one -> used.set(one.tag));
+        Writer writer =
+                new Writer(
+                        open.id().producer(),
+                        open.epoch(),
+                        used.nextClearBit(BatchLocation.ABORTED + 1),
+                        offset);
+        all.add(writer);
+        writers.put(new Writers(lane, all));
+        enlistments.put(open.with(List.of(lane), List.of()));
+        return writer;
+    }
+
+    /** Keeps offsets until their transaction ends. */
+    public void stage(Enlistment.Id id, Group.Id group, List<ReaderGroups.Committed> offsets) {
+        List<Progress.Id> added = new ArrayList<>();
+        for (ReaderGroups.Committed one : offsets) {
+            Progress.Id progress =
+                    Progress.Id.of(group, topics.lane(id.tenant(), one.lane()).orElseThrow().id());
+            staged.put(
+                    new Staged(
+                            new Staged.Id(progress, id.producer()),
+                            group.group(),
+                            one.lane().topic(),
+                            one.offset(),
+                            one.note()));
+            added.add(progress);
+        }
+        enlistments.put(enlistments.find(id).orElseThrow().with(List.of(), added));
+    }
+
+    /**
+     * The partitions in which an open transaction has an offset of a group; committed rows only.
+     */
+    public List<Broker.NamedPartition> unstable(Group.Id group) {
+        Id128 code = group.code();
+        return stagedByGroup.between(code.high(), code.high(), Integer.MAX_VALUE).stream()
+                .map(row -> row.id.progress)
+                .filter(id -> id.group().equals(code))
+                .distinct()
+                .flatMap(id -> topics.name(id.lane()).stream())
+                .toList();
+    }
+
+    /** Appends the marker of a producer's transaction to a lane. */
+    public void mark(TopicPartition lane, long producer, boolean isCommit, BatchLocation place) {
+        Writer writer = writer(lane.id(), producer).orElseThrow();
+        if (!isCommit) {
+            topics.indexes.abort(lane, writer.tag, writer.offset);
+        }
+        topics.append(lane, place.tagged(BatchLocation.MARKER), 1);
+    }
+
+    /** Ends what a transaction has in this log; {@code closed} takes the place of its row. */
+    public void end(Enlistment closed, boolean isCommit, Moment moment) {
+        long producer = closed.id().producer();
+        Enlistment open = enlistments.find(closed.id()).orElse(closed);
+        for (TopicPartition.Id lane : open.lanes()) {
+            List<Writer> left =
+                    writers(lane).stream().filter(one -> one.producer != producer).toList();
+            if (left.isEmpty()) {
+                writers.remove(lane);
+            } else {
+                writers.put(new Writers(lane, left));
+            }
+        }
+        for (Progress.Id progress : open.offsets()) {
+            Staged row = staged.find(new Staged.Id(progress, producer)).orElseThrow();
+            staged.remove(row.id);
+            if (isCommit) {
+                topics.lane(
+                                closed.id().tenant(),
+                                new Broker.NamedPartition(row.topic, progress.partition()))
+                        .filter(lane -> lane.id().equals(progress.lane()))
+                        .ifPresent(
+                                lane ->
+                                        commit(
+                                                new Group.Id(closed.id().tenant(), row.group),
+                                                lane,
+                                                row,
+                                                moment));
+            }
+        }
+        enlistments.put(closed);
+    }
+
+    private void commit(Group.Id id, TopicPartition lane, Staged row, Moment moment) {
+        ConsumerGroups readers = topics.readers;
+        Group group = readers.group(id);
+        if (group.members().isEmpty()) {
+            readers.retain(id, lane.id(), moment);
+        }
+        readers.progress.put(readers.progress(group, lane).committing(row.offset, row.note, lane));
+    }
+}

@@ -1,0 +1,53 @@
+package io.windlass.features.queue.transactions;
+
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.Transaction;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.feature.Errand;
+import io.windlass.kernel.rule.Command;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The steps of transactions that a leader takes by itself. */
+public final class TransactionTimers {
+    private static final int DUE_MAX = 1_000;
+
+    private TransactionTimers() {}
+
+    /** The commands whose time has come. */
+    public static List<Command<Topics>> due(Topics rows, long nowNanos) {
+        List<Command<Topics>> due = new ArrayList<>();
+        rows.transactions
+                .idsByDueTime
+                .between(1, nowNanos, DUE_MAX)
+                .forEach(row -> due.add(new CoordinatorCommand.ExpireTransaction(row.id())));
+        rows.transactions
+                .enlistmentsByEnd
+                .between(0, nowNanos, DUE_MAX)
+                .forEach(row -> due.add(new ParticipantCommand.ForgetEnlistment(row.id())));
+        return due;
+    }
+
+    /** The markers that other logs lack. */
+    public static List<Errand<Topics>> errands(Topics rows) {
+        List<Errand<Topics>> errands = new ArrayList<>();
+        for (Transaction row : rows.transactions.idsByDueTime.between(0, 0, DUE_MAX)) {
+            Route home = row.id().route();
+            row.logs()
+                    .forEach(
+                            log ->
+                                    errands.add(
+                                            new Errand<>(
+                                                    home.shifted(log),
+                                                    ParticipantCommand.WriteMarkers.of(row),
+                                                    home,
+                                                    confirmation(row, List.of(log)))));
+        }
+        return errands;
+    }
+
+    static QueueCommand confirmation(Transaction row, List<Integer> logs) {
+        return new CoordinatorCommand.ConfirmMarkers(row.id(), row.session(), row.serial(), logs);
+    }
+}

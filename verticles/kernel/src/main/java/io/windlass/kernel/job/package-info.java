@@ -1,0 +1,2 @@
+/** Runs the long jobs of features, see {@link io.windlass.kernel.query.LogJob}. */
+package io.windlass.kernel.job;
