@@ -179,6 +179,12 @@ final class ClusterMutants {
                                     + "                && (wasMember || !isWanted)",
                             "!isWanted"),
                     planted(
+                                    "a removed founder without entries waits to be admitted",
+                                    RAFT + "Membership.java",
+                                    "(wasMember || !isWanted)",
+                                    "(has > 0 || !isWanted)")
+                            .tryingFirst(1_798_347_000_034L),
+                    planted(
                             "a replica that moves in founds a group of its own",
                             RAFT + "RaftSettings.java",
                             "wanted.isFounding() ?",
