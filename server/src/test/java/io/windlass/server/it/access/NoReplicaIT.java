@@ -27,7 +27,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,7 +62,7 @@ class NoReplicaIT {
         return flow.name().toLowerCase(Locale.ROOT);
     }
 
-    private static String json(String text) {
+    static String json(String text) {
         return text.replace('\'', '"');
     }
 
@@ -306,7 +305,7 @@ class NoReplicaIT {
         }
     }
 
-    private static Stream<String> stream(Client client, String target) throws Exception {
+    static Stream<String> stream(Client client, String target) throws Exception {
         return client.http()
                 .send(
                         HttpRequest.newBuilder(client.base().resolve(target)).build(),
@@ -314,7 +313,7 @@ class NoReplicaIT {
                 .body();
     }
 
-    private static void await(Iterator<String> lines, String text) {
+    static void await(Iterator<String> lines, String text) {
         String line = lines.next();
         while (!line.contains(text)) {
             line = lines.next();
@@ -381,56 +380,10 @@ class NoReplicaIT {
         }
     }
 
-    private static void awaitHistory(Client node, String user) {
+    static void awaitHistory(Client node, String user) {
         Await.untilAsserted(
                 () ->
                         node.get("/v1/users/" + user + "/locations")
                                 .has("/features/0/type", "Feature"));
-    }
-
-    @Test
-    @Tag("long")
-    void streamsHistoriesAndSamplesFollowTheirReplicas(@TempDir Path own) throws Exception {
-        try (PlacedNodes moving =
-                new PlacedNodes(own, 3, "peers.replicas=1", "groups.live.partitions=3")) {
-            Client stays = moving.client(3);
-            MainFlow.LEADERBOARD.runToEnd(stays, "first");
-            MainFlow.METRICS.runToEnd(stays, "first");
-            stays.put("/v1/topics/followed", "{}").expect(201);
-            Iterator<String> messages = stream(stays, "/v1/topics/followed/live").iterator();
-            await(messages, "begin");
-            List<Iterator<String>> streams = new ArrayList<>();
-            for (int i = 0; i < 6; i++) {
-                String user = "u" + i;
-                stays.post("/v1/leaderboards", json("{'id':'b" + i + "'}")).expect(201);
-                streams.add(stream(stays, "/v1/leaderboards/b" + i + "/live").iterator());
-                stays.post(
-                                "/v1/locations",
-                                json(
-                                        "{'locations':[{'user':'"
-                                                + user
-                                                + "','latitude':1,'longitude':2}]}"))
-                        .expect(200);
-                awaitHistory(stays, user);
-            }
-
-            for (int node : List.of(1, 2)) {
-                Await.until(
-                        () -> stays.post("/v1/cluster/remove?node=" + node, "").status() == 200);
-                Await.until(() -> moving.isRemoved(node));
-            }
-
-            for (int i = 0; i < 6; i++) {
-                String user = "u" + i;
-                stays.post("/v1/leaderboards/b" + i + "/scores", json("{'user':'after','score':1}"))
-                        .expect(200);
-                await(streams.get(i), "after");
-                awaitHistory(stays, user);
-            }
-            stays.post("/v1/topics/followed/messages", json("{'messages':[{'value':'after'}]}"))
-                    .expect(200);
-            await(messages, "after");
-            MainFlow.METRICS.awaitEffect(stays, "first");
-        }
     }
 }

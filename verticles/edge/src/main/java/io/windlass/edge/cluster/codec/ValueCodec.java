@@ -16,12 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Encodes plain data for another node: the lookups, requests and results that are relayed. Nothing
@@ -112,10 +109,6 @@ public final class ValueCodec {
                 }
             };
 
-    private static final Logger LOG = LoggerFactory.getLogger(ValueCodec.class);
-    private static final int REPORTS_MAX = 100;
-
-    private final Set<String> reported = ConcurrentHashMap.newKeySet();
     private final NodeParts parts;
     private final ReplyCodec replies;
 
@@ -159,15 +152,6 @@ public final class ValueCodec {
      */
     public Object read(byte[] bytes) {
         return new ValueInput(bytes, parts, replies).value();
-    }
-
-    /** Logs the first time that a value could not be read, since its request only times out. */
-    public void report(UnknownValueException unknown) {
-        if (reported.size() < REPORTS_MAX && reported.add(unknown.getMessage())) {
-            LOG.warn(
-                    "a relayed request cannot be read, finish the upgrade of all nodes: {}",
-                    unknown.getMessage());
-        }
     }
 
     static int fingerprint(Class<?> type) {

@@ -32,6 +32,7 @@ final class Relay {
     private final Context loop;
     private final RelaySessions sessions;
     private final RelayDesk desk;
+    private final UnknownValueLog unknown = new UnknownValueLog();
     private final Admission admission = new Admission(TASKS_MAX);
 
     /** A task with the version of the shared tables that its caller has of the partition. */
@@ -106,7 +107,7 @@ final class Relay {
                         }
                     });
         } catch (ValueCodec.UnknownValueException ofAnotherVersion) {
-            forwarding.codecs().values().report(ofAnotherVersion);
+            unknown.add(ofAnotherVersion);
             return Optional.empty();
         } catch (RuntimeException | Error exception) {
             InternalErrors.PEER.add(exception);
@@ -158,6 +159,10 @@ final class Relay {
 
     Forwarding forwarding() {
         return forwarding;
+    }
+
+    UnknownValueLog unknown() {
+        return unknown;
     }
 
     MemoryPool memory() {

@@ -206,7 +206,7 @@ final class RelayRun<T> {
         try {
             result = (Relay.Result) decoded.get();
         } catch (ValueCodec.UnknownValueException ofAnotherVersion) {
-            relay.forwarding().codecs().values().report(ofAnotherVersion);
+            relay.unknown().add(ofAnotherVersion);
             ended(RelayCall.End.LOST, new byte[0]);
             return;
         }
