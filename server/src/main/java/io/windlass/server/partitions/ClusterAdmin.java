@@ -92,14 +92,18 @@ public record ClusterAdmin(
                     : partitions.remove(node).map(numbers -> Answer.done(left(node, numbers)));
         }
         if (!placement.nodes().containsKey(node) && !config.peers().names().contains(node)) {
-            return refuse("node", "node must be one of " + String.join(", ", placement.nodes().keySet()));
+            return refuse(
+                    "node", "node must be one of " + String.join(", ", placement.nodes().keySet()));
         }
         List<String> active = placement.nodesIn(PlacedNode.State.ACTIVE);
         if (active.equals(List.of(node))) {
             return refuse("node", "node " + node + " is the last one, and cannot be removed");
         }
         // The copies of a node that is down are lost in any case.
-        if (active.contains(node) && active.size() <= placement.replicas() && view().isUp(node) && !isForced) {
+        if (active.contains(node)
+                && active.size() <= placement.replicas()
+                && view().isUp(node)
+                && !isForced) {
             return refuse(
                     "node",
                     "without node "

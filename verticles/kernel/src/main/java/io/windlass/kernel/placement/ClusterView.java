@@ -139,7 +139,9 @@ public final class ClusterView {
                 .filter(
                         one ->
                                 replicas(one.getKey()).stream().filter(this::isUp).count()
-                                        < Math.max(placement.replicas(), one.getValue().target().size()))
+                                        < Math.max(
+                                                placement.replicas(),
+                                                one.getValue().target().size()))
                 .count();
     }
 

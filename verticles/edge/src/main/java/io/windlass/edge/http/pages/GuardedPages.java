@@ -58,11 +58,11 @@ record GuardedPages(NodeStatus status, Callers callers) {
                         Optional.of(Permission.of(CLUSTER, Endpoint.Scope.READ)),
                         (request, caller) ->
                                 NodePages.json(request.response(), status.cluster().state())));
+        operate(handlers, "remove", request -> ClusterPages.remove(status.cluster(), request));
         operate(
                 handlers,
-                "remove",
-                request -> ClusterPages.remove(status.cluster(), request));
-        operate(handlers, "rebalance", request -> ClusterPages.rebalance(status.cluster(), request));
+                "rebalance",
+                request -> ClusterPages.rebalance(status.cluster(), request));
         operate(handlers, "format", request -> status.raiseFormat());
     }
 
