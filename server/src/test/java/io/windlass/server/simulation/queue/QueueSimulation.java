@@ -88,7 +88,13 @@ final class QueueSimulation {
         return drawn.ending();
     }
 
-    private record Lent(List<Feature<?>> features) implements Lending {}
+    private record Lent(List<Feature<?>> features) implements Lending {
+        /** Gives the partition its timers and its jobs. */
+        @Override
+        public boolean hasOrders() {
+            return true;
+        }
+    }
 
     /** Runs a seed, and returns its failure if it has one. */
     static Optional<String> run(long seed) {
