@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
@@ -67,6 +68,21 @@ class StrictRequestsIT {
         }
         assertEquals(List.of(), ignored);
         assertTrue(bodies > 50, "bodies: " + bodies);
+    }
+
+    @Test
+    void aDeleteWithItsParametersInTheBodyIsRefusedAndDeletesNothing() {
+        Client http = server.client();
+        String messages = "/v1/topics/purged/messages";
+        http.put("/v1/topics/purged", "{}").expect(201);
+        http.post(messages, "{\"messages\":[{\"value\":\"a\"},{\"value\":\"b\"}]}").expect(200);
+
+        http.send("DELETE", messages, "application/json", "{\"partition\":0,\"before\":1}")
+                .expect(400)
+                .has("/code", "unknown-field");
+        http.delete(messages + "?partition=0&before=1").expect(200);
+
+        http.get("/v1/topics/purged/partitions/0/messages").has("/messages/0/value", "b");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.windlass.edge.http.endpoint;
 
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.handler.BodyLimit;
@@ -12,6 +13,7 @@ import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.field.Field;
 import io.windlass.kernel.partition.Service;
 import io.windlass.kernel.ports.MemoryPool;
 import java.util.List;
@@ -68,6 +70,16 @@ public record EndpointHandler<S>(
     /** The media type of a success; a page of a list is JSON, whatever its rows are sent as. */
     CharSequence mediaType() {
         return rows.isPresent() ? MediaTypes.JSON : call.mediaType();
+    }
+
+    /** A {@code DELETE} that ignored parameters in its body would delete more than was meant. */
+    boolean readsBody(HttpServerRequest request) {
+        return hasBody()
+                || (request.method().equals(HttpMethod.DELETE)
+                        && (request.headers().contains(HttpHeaders.CONTENT_LENGTH)
+                                || request.headers().contains(HttpHeaders.TRANSFER_ENCODING))
+                        && call.endpoint().fields().stream()
+                                .anyMatch(field -> field.place() == Field.Place.QUERY));
     }
 
     boolean hasBody() {

@@ -53,7 +53,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
         HttpGate.Entry entry = handler.gate().admit(request, call.permission());
         caller = Optional.of(entry.caller());
         Optional<Problem> refusal = entry.refusal().or(call::refusal);
-        BodyLimit limit = handler.hasBody() ? handler.body() : BodyLimit.NONE;
+        BodyLimit limit = handler.readsBody(request) ? handler.body() : BodyLimit.NONE;
         new BodyCollector(request, limit, this).begin(refusal);
     }
 
