@@ -39,7 +39,7 @@ class HeadroomTest {
                         priority ->
                                 room.shortage(priority, isOpening)
                                         .filter(why -> why.resource().equals(resource))
-                                        .filter(why -> why.detail().startsWith("the " + resource))
+                                        .filter(why -> why.detail().contains("the " + resource))
                                         .isPresent())
                 .map(Priority::name)
                 .collect(Collectors.joining(" "));
