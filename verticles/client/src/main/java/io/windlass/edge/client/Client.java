@@ -10,7 +10,6 @@ import io.windlass.edge.binary.PackedFrame;
 import io.windlass.edge.binary.TransferResult;
 import io.windlass.edge.client.ClientException.Kind;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -28,7 +27,7 @@ public final class Client {
     private final Context context;
     private final Waiting waiting;
     private final Dispatch dispatch;
-    private final Singles singles;
+    private final LeaderLinks singles;
     private final Accounts accounts;
     private final Dialer dialer;
     private boolean isScheduled;
@@ -38,9 +37,9 @@ public final class Client {
         this.context = vertx.getOrCreateContext();
         this.waiting = new Waiting(vertx, options);
         this.dispatch = new Dispatch(vertx, waiting, this::schedule);
-        this.singles = new Singles(vertx, waiting, this::schedule);
         this.accounts = new Accounts(dispatch);
         this.dialer = new Dialer(vertx, options, this::schedule);
+        this.singles = new LeaderLinks(vertx, waiting, dialer, this::schedule);
     }
 
     /**
@@ -174,10 +173,7 @@ public final class Client {
     private void flush() {
         isScheduled = false;
         waiting.endTurn();
-        Optional<Link> link = dialer.link();
-        if (link.isPresent() && dispatch.flush(link.get())) {
-            singles.flush(link.get());
-        }
+        singles.flush(dialer.link().filter(dispatch::flush));
     }
 
     private static ClientException closed() {

@@ -63,6 +63,11 @@ final class Dialer implements Link.Owner {
         return current;
     }
 
+    /** The leader of a slot, if it needs a link beside the current one. */
+    Optional<SocketAddress> otherLeader(int slot) {
+        return current.flatMap(link -> nodes.leader(slot, link.node()));
+    }
+
     Future<Void> close() {
         isClosed = true;
         current = Optional.empty();
@@ -130,7 +135,15 @@ final class Dialer implements Link.Owner {
     }
 
     private Future<Link> open(SocketAddress node) {
-        return Link.open(vertx, net, node, options, this);
+        return open(node, this)
+                .map(link -> options.nodes().size() == 1 ? link : link.watched(vertx));
+    }
+
+    /** Opens a further link, which {@link #close} closes too. */
+    Future<Link> open(SocketAddress node, Link.Owner owner) {
+        return isClosed
+                ? Future.failedFuture("the client is closed")
+                : Link.open(vertx, net, node, options, owner);
     }
 
     private void dial() {

@@ -197,15 +197,14 @@ final class Link implements ClientSide.Receiver {
         socket.writeMessage(hello);
         long patience = Math.max(1, options.patience().toMillis());
         long timer = vertx.setTimer(patience, late -> refused("the handshake timed out"));
-        Future<Link> greeted = greeting.future().onComplete(done -> vertx.cancelTimer(timer));
-        return options.nodes().size() == 1 ? greeted : greeted.onSuccess(link -> watch(vertx));
+        return greeting.future().onComplete(done -> vertx.cancelTimer(timer));
     }
 
     /**
      * Closes the link if the node falls silent, since a dead connection can stay open for a long
      * time.
      */
-    private void watch(Vertx vertx) {
+    Link watched(Vertx vertx) {
         vertx.setTimer(
                 PERIOD_MILLIS,
                 timer -> {
@@ -214,9 +213,10 @@ final class Link implements ClientSide.Receiver {
                         closeReason = "the node fell silent";
                         socket.close();
                     } else if (!isClosed) {
-                        watch(vertx);
+                        watched(vertx);
                     }
                 });
+        return this;
     }
 
     private void read(Object message) {

@@ -23,6 +23,11 @@ final class Single extends Pending {
         this.amount = amount;
     }
 
+    /** The handle of the paying account. */
+    long source() {
+        return from.handle();
+    }
+
     Promise<TransferResult> promise() {
         return promise;
     }

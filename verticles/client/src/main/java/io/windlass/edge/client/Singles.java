@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 
 /**
  * Batches single transfers, like the group commit of a log: transfers that are queued when a frame
@@ -29,14 +30,21 @@ final class Singles {
     private final Vertx vertx;
     private final Waiting waiting;
     private final Runnable onReady;
+    private final Consumer<Single> onRetry;
     private final ArrayDeque<Single> queue = new ArrayDeque<>();
     private Optional<Link> newest = Optional.empty();
 
     /** Counts only frames on the newest link, so that a closing link blocks nothing. */
     private int framesInFlight;
 
-    /** {@code onReady} is called when there is something to send. */
-    Singles(Vertx vertx, Waiting waiting, Runnable onReady) {
+    /**
+     * Creates an empty queue.
+     *
+     * @param onReady called when there is something to send
+     * @param onRetry takes a transfer that is to be sent again, maybe to another node
+     */
+    Singles(Vertx vertx, Waiting waiting, Runnable onReady, Consumer<Single> onRetry) {
+        this.onRetry = onRetry;
         this.vertx = vertx;
         this.waiting = waiting;
         this.onReady = onReady;
@@ -45,6 +53,12 @@ final class Singles {
     void add(Single single) {
         queue.add(single);
         onReady.run();
+    }
+
+    void drainTo(Singles other) {
+        while (!queue.isEmpty()) {
+            other.add(queue.remove());
+        }
     }
 
     /** Sends as many queued transfers as the credit allows. */
@@ -164,10 +178,7 @@ final class Singles {
             }
             vertx.setTimer(
                     Backoff.OF_CLIENTS.millis(attempts, ThreadLocalRandom.current()::nextLong),
-                    timer -> {
-                        queue.addAll(again);
-                        onReady.run();
-                    });
+                    timer -> again.forEach(onRetry));
         }
     }
 }

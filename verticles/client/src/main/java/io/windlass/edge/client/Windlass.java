@@ -127,9 +127,10 @@ public final class Windlass implements AutoCloseable {
                         .put("affinity", id.contains(":")));
     }
 
-    /** Reads the balance of an account. */
+    /** Reads the balance of an account, with every transfer that was answered before. */
     public Balance balance(String account) {
-        JsonObject balance = ask(READ_BALANCE, new JsonObject().put("account_id", account));
+        JsonObject balance =
+                ask(READ_BALANCE, JsonObject.of("account_id", account, "consistency", "strong"));
         return new Balance(
                 balance.getString("currency"),
                 new BigDecimal(balance.getString("posted")),

@@ -108,6 +108,16 @@ public final class ScriptedNode implements AutoCloseable {
             send(new Moved(epoch, List.of(new Moved.Place(0, 4_095, port, "127.0.0.1"))), 0);
         }
 
+        /** Says that one node leads the lowest quarter of the slots, and another the rest. */
+        public void moved(long epoch, int lowPort, int highPort) {
+            Moved.Place low = new Moved.Place(0, 1_023, lowPort, "127.0.0.1");
+            send(
+                    new Moved(
+                            epoch,
+                            List.of(low, new Moved.Place(1_024, 4_095, highPort, "127.0.0.1"))),
+                    0);
+        }
+
         /** Ends the connection without a word. */
         public void cut() {
             socket.close();

@@ -9,7 +9,9 @@ import io.windlass.edge.binary.ScriptedNode.Transfers;
 import io.windlass.edge.binary.TransferResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,6 +53,42 @@ class ClientInClusterTest {
         fixture.run(() -> held.forEach(frame -> frame.answer(0)));
         Future.all(all).await();
         fixture.await(() -> node.talks().get(0).isClosed());
+    }
+
+    /** Sends transfers from an account in the lowest slot until one reaches the other node. */
+    private List<Future<TransferResult>> untilTheOtherLeads(Consumer<Transfers> script) {
+        List<Transfers> there = new ArrayList<>();
+        List<Future<TransferResult>> all = new ArrayList<>();
+        other.onTransfers(script.andThen(there::add));
+        fixture.run(() -> node.talks().get(0).moved(1, other.port(), node.port()));
+        fixture.await(
+                () -> {
+                    all.addAll(fixture.transfers(fixture.client, 1));
+                    return !there.isEmpty();
+                });
+        return all;
+    }
+
+    @Test
+    void eachTransferGoesToTheLeaderOfItsSource() {
+        Future.all(untilTheOtherLeads(frame -> frame.answer(0))).await();
+        List<Integer> here = fixture.recordSizes();
+        Account high = new Account("carol", 2_000L << 52, 840, 2);
+
+        fixture.on(client -> Future.all(fixture.transfers(client, 3))).await();
+        fixture.on(client -> client.transfer(UUID.randomUUID(), high, high, 1)).await();
+
+        fixture.run(() -> assertEquals(List.of(1), here));
+    }
+
+    @Test
+    void theNodeForwardsWhatALeaderHasLeftWithoutAnAnswer() {
+        List<Future<TransferResult>> all = untilTheOtherLeads(frame -> {});
+
+        Future.all(all).await();
+
+        all.forEach(done -> assertEquals(0, done.result().code()));
+        fixture.await(() -> other.talks().get(0).isClosed());
     }
 
     @Test
