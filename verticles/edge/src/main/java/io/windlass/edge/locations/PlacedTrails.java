@@ -67,14 +67,21 @@ public final class PlacedTrails implements Trails {
         vertx.setTimer(
                 TURN_MILLIS,
                 timer -> {
-                    if (isClosed) { return; }
-                        vertx.executeBlocking(this::turn, false)
-                                .onFailure(
-                                        problem ->
-                                                LOG.error(
-                                                        "histories cannot move: {}",
-                                                        problem.toString()))
-                                .onComplete(done -> { if (!isClosed) { later(vertx); } });
+                    if (isClosed) {
+                        return;
+                    }
+                    vertx.executeBlocking(this::turn, false)
+                            .onFailure(
+                                    problem ->
+                                            LOG.error(
+                                                    "histories cannot move: {}",
+                                                    problem.toString()))
+                            .onComplete(
+                                    done -> {
+                                        if (!isClosed) {
+                                            later(vertx);
+                                        }
+                                    });
                 });
     }
 

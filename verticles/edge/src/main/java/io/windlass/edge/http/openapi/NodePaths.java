@@ -51,7 +51,8 @@ final class NodePaths {
                                             + " other nodes")
                             .granted("operate"),
                     path("POST /v1/cluster/remove", "Takes a node out of the cluster")
-                            .needs("node").may("dry_run", "force")
+                            .needs("node")
+                            .may("dry_run", "force")
                             .granted("operate"),
                     path(
                                     "POST /v1/cluster/format",
