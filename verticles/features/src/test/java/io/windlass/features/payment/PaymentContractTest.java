@@ -21,6 +21,9 @@ class PaymentContractTest {
     private static final String SALES =
             "(?!/v1/(psp|risk|audit|recon|disputes)|.*/(stuck|live|retry)).*";
 
+    /** Among all endpoints, a retry seldom names a payment that has every optional member. */
+    private static final String RETRIES = "/v1/(payments(/[^/]+/retry)?|sellers/[^/]+)";
+
     /** These need an answer of Stripe or an id of the provider; the tests of both have them. */
     private static final String MET_ELSEWHERE =
             ".*(last_result|retry_at|webhook_url|dispute_id. DONE)";
@@ -55,6 +58,9 @@ class PaymentContractTest {
         Set<String> missing =
                 FeatureContract.answersNotMet(
                         feature, 3, 2_000, name -> name.matches(MET_ELSEWHERE));
+        for (long seed = 1; seed <= 10 && missing.toString().contains("/retry"); seed++) {
+            missing.removeAll(FeatureContract.answersMet(feature, RETRIES, seed, 2_000));
+        }
         for (long seed = 1; seed <= 40 && !missing.isEmpty(); seed++) {
             missing.removeAll(FeatureContract.answersMet(feature, SALES, seed, 2_000));
         }
