@@ -3,7 +3,6 @@ package io.windlass.server.restart;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
@@ -359,38 +358,7 @@ public final class Machine implements PartitionObserver {
                         .orElseThrow();
         Read<Request> read = ReadRequest.read(0, shared, endpoint.fields(), raw);
         Request request = ((Read.Good<Request>) read).value();
-        if (endpoint.verb() instanceof Verb.Submit<S> submit) {
-            var intent = (Read.Good<Verb.Intent<S>>) submit.reader().read(request);
-            submit(feature, intent.value().command(), onReply);
-        } else if (endpoint.verb() instanceof Verb.Ask<S> ask) {
-            var asking = (Read.Good<? extends Verb.Asking<S>>) ask.reader().read(request);
-            ask(feature, asking.value(), onReply);
-        } else if (endpoint.verb() instanceof Verb.Prepare<S> prepare) {
-            var found = (Read.Good<Verb.Preparation<S>>) prepare.reader().read(request);
-            Verb.Preparation<S> preparation = found.value();
-            ask(
-                    feature,
-                    preparation.inquiry(),
-                    asked -> submit(feature, preparation.intent().get().command(), onReply));
-        }
-    }
-
-    private <S> void ask(Feature<S> feature, Verb.Asking<S> asking, Consumer<Reply> onReply) {
-        if (asking instanceof Verb.Inquiry<S> inquiry) {
-            partition.ask(feature, inquiry.question(), onReply);
-            return;
-        }
-        Verb.Gathering<S> rounds = (Verb.Gathering<S>) asking;
-        partition.ask(
-                feature,
-                rounds.question(0),
-                reply ->
-                        (reply.isAccepted() ? rounds.answer() : Optional.of(reply.answer()))
-                                .ifPresentOrElse(
-                                        answer ->
-                                                onReply.accept(
-                                                        new Reply(
-                                                                answer, reply.positions(), false)),
-                                        () -> ask(feature, asking, onReply)));
+        new Dispatch<>(feature, partition, (command, then) -> submit(feature, command, then))
+                .serve(endpoint.verb(), request, onReply);
     }
 }
