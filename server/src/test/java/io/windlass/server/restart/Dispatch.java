@@ -22,7 +22,7 @@ record Dispatch<S>(
         } else if (verb instanceof Verb.Ask<S> ask) {
             ask(good(ask.reader().read(request)), onReply);
         } else if (verb instanceof Verb.Prepare<S> prepare) {
-            var preparation = (Verb.Preparation<S>) good(prepare.reader().read(request));
+            var preparation = good(prepare.reader().read(request));
             ask(
                     preparation.inquiry(),
                     asked -> inbox.accept(preparation.intent().get().command(), onReply));

@@ -277,8 +277,7 @@ class EveryRouteIT {
         for (KafkaRequests.Example example : KafkaRequests.all()) {
             for (Map.Entry<String, Client> key : keys.entrySet()) {
                 boolean isAllowed =
-                        example.actions().stream()
-                                .anyMatch(action -> allows(key.getKey(), "queue:" + action));
+                        example.isAllowed(action -> allows(key.getKey(), "queue:" + action));
                 assertEquals(
                         isAllowed,
                         example.isAuthorized(node.kafkaPort, key.getValue().key()),

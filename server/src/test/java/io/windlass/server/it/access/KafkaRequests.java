@@ -10,7 +10,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -60,6 +62,11 @@ public final class KafkaRequests {
 
     /** A request, with the actions of which it needs one. */
     record Example(ApiMessage data, int version, List<String> actions) {
+        /** Actions that are joined by a plus are needed together. */
+        boolean isAllowed(Predicate<String> has) {
+            return actions.stream().anyMatch(all -> Stream.of(all.split("\\+", -1)).allMatch(has));
+        }
+
         /** Whether the answer to this request has no error of authorization. */
         boolean isAuthorized(int port, String key) throws IOException {
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -94,6 +101,7 @@ public final class KafkaRequests {
         all.addAll(ofReaders());
         all.addAll(ofGroups());
         all.addAll(KafkaAdminRequests.all());
+        all.addAll(KafkaTransactionRequests.all());
         return all;
     }
 
