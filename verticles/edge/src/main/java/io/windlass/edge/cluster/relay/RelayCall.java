@@ -32,7 +32,7 @@ public final class RelayCall {
         DONE,
         /** The node has no replica, or cannot read the task; it has done nothing. */
         NOT_THERE,
-        /** There was no memory for the task or its result; it may have run. */
+        /** The task or its result found no memory; the task may have run. */
         BUSY,
         /** The task met a bug. */
         FAILED,
