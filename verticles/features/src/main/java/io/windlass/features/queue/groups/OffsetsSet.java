@@ -37,6 +37,7 @@ public record OffsetsSet(SetOffsets cause, List<Progress> progress) implements Q
             readers.put(group.with(group.state().empty(moment.timeNanos())));
         }
         progress.forEach(readers.progress::put);
+        progress.forEach(one -> state.transactions.supersede(one.id()));
     }
 
     @Override

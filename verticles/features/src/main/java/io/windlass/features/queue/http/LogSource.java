@@ -85,7 +85,9 @@ record LogSource(Unpacker unpacker) implements PollSource {
         List<DeliverableRange> all = new ArrayList<>();
         for (Broker.NamedPartition name : assignment.lanes().get(log)) {
             Optional<TopicPartition> lane = rows.lane(assignment.group().id().tenant(), name);
-            if (lane.isPresent()) {
+            if (lane.isPresent()
+                    && !rows.transactions.isUnstable(
+                            Progress.Id.of(assignment.group().id(), lane.get().id()))) {
                 Progress progress = rows.readers.progress(assignment.group(), lane.get());
                 List<DeliverableRange> some =
                         new ArrayList<>(

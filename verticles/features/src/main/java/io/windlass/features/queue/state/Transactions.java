@@ -28,8 +28,12 @@ public final class Transactions {
             RecordTable.of("staged-offsets", Staged.Id.class, Staged.class)
                     .ownedBy(Topic.ROWS, Topic::number, row -> row.id().progress().topic());
 
+    private static final RecordTable<Progress.Id, Committers> COMMITTERS =
+            RecordTable.of("offset-committers", Progress.Id.class, Committers.class)
+                    .ownedBy(Topic.ROWS, Topic::number, row -> row.progress().topic());
+
     static final List<RowType<?>> TABLES =
-            List.of(Transaction.ROWS, Enlistment.ROWS, WRITERS, STAGED);
+            List.of(Transaction.ROWS, Enlistment.ROWS, WRITERS, STAGED, COMMITTERS);
 
     public final Records<Transaction.Id, Transaction> ids;
     public final SortedRecords<Transaction> idsByDueTime;
@@ -39,6 +43,7 @@ public final class Transactions {
     private final Records<TopicPartition.Id, Writers> writers;
     private final Records<Staged.Id, Staged> staged;
     private final SortedRecords<Staged> stagedByGroup;
+    private final Records<Progress.Id, Committers> committers;
     private final Topics topics;
 
     /** The open transactions of a lane, in the order of their first offsets. */
@@ -54,6 +59,14 @@ public final class Transactions {
         record Id(Progress.Id progress, long producer) {}
     }
 
+    /**
+     * The producers whose staged offset no later commit has replaced, in the order of staging. As
+     * in Kafka, the offset that was written last counts, whichever transaction ends last.
+     */
+    record Committers(
+            Progress.Id progress,
+            @Property(value = "The producers.", max = WRITERS_MAX) List<Long> producers) {}
+
     Transactions(TableSource source, Topics topics) {
         this.topics = topics;
         this.ids = Transaction.ROWS.in(source);
@@ -62,6 +75,7 @@ public final class Transactions {
         this.enlistmentsByEnd = enlistments.sortedBy(Enlistment::endsAtNanos);
         this.writers = WRITERS.in(source);
         this.staged = STAGED.in(source);
+        this.committers = COMMITTERS.in(source);
         this.stagedByGroup = staged.sortedBy(row -> row.id().progress().group().high());
     }
 
@@ -144,6 +158,34 @@ public final class Transactions {
         return writer;
     }
 
+    private List<Long> committers(Progress.Id progress) {
+        return new ArrayList<>(
+                committers.find(progress).map(Committers::producers).orElse(List.of()));
+    }
+
+    private void keep(Progress.Id progress, List<Long> producers) {
+        if (!producers.isEmpty()) {
+            committers.put(new Committers(progress, producers));
+        } else if (isUnstable(progress)) {
+            committers.remove(progress);
+        }
+    }
+
+    /** Whether an open transaction can still move a group's offset. */
+    public boolean isUnstable(Progress.Id progress) {
+        return committers.contains(progress);
+    }
+
+    /** Whether one more transaction may stage an offset. */
+    public boolean hasRoom(Progress.Id progress) {
+        return committers(progress).size() < WRITERS_MAX;
+    }
+
+    /** Notes a commit outside of transactions, which replaces the offsets that they have staged. */
+    public void supersede(Progress.Id progress) {
+        keep(progress, List.of());
+    }
+
     /** Keeps offsets until their transaction ends. */
     public void stage(Enlistment.Id id, Group.Id group, List<ReaderGroups.Committed> offsets) {
         List<Progress.Id> added = new ArrayList<>();
@@ -157,6 +199,10 @@ public final class Transactions {
                             one.lane().topic(),
                             one.offset(),
                             one.note()));
+            List<Long> producers = committers(progress);
+            producers.remove(Long.valueOf(id.producer()));
+            producers.add(id.producer());
+            keep(progress, producers);
             added.add(progress);
         }
         enlistments.put(enlistments.find(id).orElseThrow().with(List.of(), added));
@@ -200,6 +246,13 @@ public final class Transactions {
         for (Progress.Id progress : open.offsets()) {
             Staged row = staged.find(new Staged.Id(progress, producer)).orElseThrow();
             staged.remove(row.id);
+            List<Long> producers = committers(progress);
+            int place = producers.indexOf(producer);
+            if (place < 0) {
+                continue;
+            }
+            producers.subList(isCommit ? 0 : place, place + 1).clear();
+            keep(progress, producers);
             if (isCommit) {
                 topics.lane(
                                 closed.id().tenant(),

@@ -86,7 +86,11 @@ public sealed interface ParticipantCommand extends QueueCommand {
                 if (one.note().length() > NOTE_CHARS_MAX) {
                     return Optional.of(QueueRejection.NOTE_TOO_LARGE);
                 }
-                all.add(Progress.Id.of(groupId(), lane.get().id()));
+                Progress.Id progress = Progress.Id.of(groupId(), lane.get().id());
+                if (!state.transactions.hasRoom(progress)) {
+                    return Optional.of(QueueRejection.TRANSACTION_TOO_LARGE);
+                }
+                all.add(progress);
             }
             return all.size() > Enlistment.OFFSETS_MAX
                     ? Optional.of(QueueRejection.TRANSACTION_TOO_LARGE)
