@@ -12,7 +12,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 
-/** Restarts the visibility timeout of messages for which it has not ended. */
+/** Lengthens the visibility timeout of messages for which it has not ended. */
 @Message(value = 0x0834, format = 3)
 public record Extend(Group.Id group, List<BoundReceipt> receipts, long visibleNanos)
         implements FreeingCommand {

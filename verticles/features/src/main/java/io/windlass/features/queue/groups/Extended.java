@@ -28,7 +28,10 @@ public record Extended(Extend cause, List<Receipt> valid) implements QueueEvent 
             Span span = before.open(offset, receipt.delivery()).orElseThrow();
             Span later =
                     span.between(offset, offset + 1)
-                            .visibleAt(moment.timeNanos() + cause.visibleNanos());
+                            .visibleAt(
+                                    Math.max(
+                                            span.visibleAtNanos(),
+                                            moment.timeNanos() + cause.visibleNanos()));
             state.readers.progress.put(
                     before.replaced(offset, offset + 1, span, Optional.of(later)));
         }

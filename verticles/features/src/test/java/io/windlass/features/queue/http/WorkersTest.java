@@ -124,6 +124,19 @@ class WorkersTest {
     }
 
     @Test
+    void anExtensionDoesNotShortenTheDelayOfANack() {
+        send("a1");
+        List<String> receipts = List.of(poll("m1").get("a1"));
+        shop.answer("nack", "receipts", receipts, "delay_seconds", 600L);
+        shop.answer("extend", "receipts", receipts);
+
+        shop.pass(Duration.ofSeconds(599));
+        assertEquals(Set.of(), poll("m1").keySet());
+        shop.pass(Duration.ofSeconds(1));
+        assertEquals(Set.of("a1"), poll("m1").keySet());
+    }
+
+    @Test
     void aReceiptOfADeletedTopicDoesNotCountInItsSuccessor() {
         send("a1");
         String old = poll("m1").get("a1");
