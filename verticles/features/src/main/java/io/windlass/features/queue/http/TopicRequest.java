@@ -3,10 +3,12 @@ package io.windlass.features.queue.http;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.TopicConfig;
 import io.windlass.features.queue.state.TopicSetting;
+import io.windlass.features.queue.state.TopicSettings;
 import io.windlass.features.queue.topics.ConfigType;
 import io.windlass.features.queue.topics.PutTopic;
 import io.windlass.features.queue.topics.TopicChange;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.spi.queue.TopicCatalog.Edit;
@@ -36,17 +38,35 @@ public record TopicRequest(
         if (form.names(request, "retention_bytes")) {
             edits.add(Edit.of(TopicSetting.RETENTION_BYTES.name(), retention.retentionBytes()));
         }
+        int rounded = edits.size();
         for (TopicConfig.Entry entry : read.config.orElse(TopicConfig.NONE).entries()) {
             edits.add(
                     Edit.of(
                             entry.name(),
                             Optional.of(entry.value()).filter(value -> !value.isEmpty())));
         }
+        // An answer shows a retention that is no whole number of hours in both forms.
+        List.copyOf(edits.subList(0, rounded)).stream()
+                .filter(edit -> edits.stream().anyMatch(other -> isRoundedTo(other, edit)))
+                .forEach(edits::remove);
         return new TopicChange(
                 read.terms.id(),
                 Mode.PUT,
                 read.terms.partitions(),
                 read.terms.maxDeliveries(),
                 edits);
+    }
+
+    private static boolean isRoundedTo(Edit exact, Edit rounded) {
+        return exact.name().equals(rounded.name())
+                && !exact.equals(rounded)
+                && retention(exact).isPresent()
+                && retention(exact).equals(retention(rounded));
+    }
+
+    private static Optional<Topic.Retention> retention(Edit edit) {
+        return TopicSettings.USUAL.edited(List.of(edit)) instanceof Read.Good<TopicSettings> good
+                ? Optional.of(good.value().retention())
+                : Optional.empty();
     }
 }

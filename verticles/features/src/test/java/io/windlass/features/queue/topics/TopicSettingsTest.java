@@ -62,6 +62,21 @@ class TopicSettingsTest {
                 config());
     }
 
+    @ParameterizedTest
+    @CsvSource({"-1, 87600", "90000, 1"})
+    void aTopicCanBePutBackAsItWasShown(String millis, long hours) {
+        Map<String, String> config = Map.of("retention.ms", millis);
+        String shown = shop.put("orders", "config", config);
+        assertTrue(shown.contains("\"retention_hours\":" + hours + ","), shown);
+
+        assertTrue(
+                shop.put("orders", "retention_hours", hours, "config", config).startsWith("DONE"));
+        assertEquals(config, config());
+        assertTrue(
+                shop.put("orders", "retention_hours", 2L, "config", config)
+                        .contains("invalid-config"));
+    }
+
     @Test
     void aReplacementResetsTheOtherSettingsButNotThePartitions() {
         shop.put("orders", "partitions", 3L, "retention_hours", 1L, "max_deliveries", 2L);
