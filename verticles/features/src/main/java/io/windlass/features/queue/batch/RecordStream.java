@@ -72,6 +72,10 @@ final class RecordStream implements AutoCloseable {
     }
 
     void skip(int count) throws BatchException {
+        if (count <= end - at) {
+            at += Math.max(0, count);
+            return;
+        }
         for (int left = count; left > 0; ) {
             requireMore();
             int some = Math.min(left, end - at);

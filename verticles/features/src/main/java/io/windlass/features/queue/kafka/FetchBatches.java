@@ -47,6 +47,13 @@ final class FetchBatches {
     private final Consumer<Part> onFound;
     private final List<Choice> choices = new ArrayList<>();
     private int batches;
+
+    /**
+     * The partitions with messages to fetch. They get equal shares, since they lie in the same
+     * frames, which would be read again for a partition that falls behind.
+     */
+    private int backlogs;
+
     private int bytes;
 
     /** The arrays that the answer shares with the log's reader. */
@@ -129,6 +136,10 @@ final class FetchBatches {
         for (Broker.Wanted one : wanted) {
             Choice choice = choice(committed, one, room);
             choices.add(choice);
+            backlogs +=
+                    choice.index.filter(index -> one.offset() < index.lane().end()).isPresent()
+                            ? 1
+                            : 0;
             room -= choice.index.map(LaneIndex::batches).orElse(0);
         }
         List<LaneIndex> indexes = choices.stream().flatMap(one -> one.index.stream()).toList();
@@ -185,6 +196,7 @@ final class FetchBatches {
             return;
         }
         int before = bytes;
+        int share = limits.bytesMax() / Math.max(1, backlogs);
         choice.hasMore &= index.isPartial();
         index.walkAll(
                 nodes,
@@ -198,6 +210,7 @@ final class FetchBatches {
                     boolean fits =
                             after <= limits.bytesMax()
                                     && after - before <= choice.wanted.bytesMax()
+                                    && (bytes == before || after - before <= share)
                                     && batches < BATCHES_MAX;
                     if (!fits && bytes > 0) {
                         choice.hasMore = true;
