@@ -111,7 +111,16 @@ class FeatureContractTest {
 
     /** These need an upgrade, several logs or a fresh receipt; the tests of the queue have them. */
     private static final Set<String> OF_QUEUE =
-            Set.of("TopicPut", "TopicsCopied", "CopiesConfirmed", "Extended", "KeysNoted");
+            Set.of(
+                    "TopicPut",
+                    "TopicsCopied",
+                    "CopiesConfirmed",
+                    "Extended",
+                    "KeysNoted",
+                    "ParcelsStaged",
+                    "ParcelReceived",
+                    "ParcelsConfirmed",
+                    "ParcelsOverdue");
 
     @BeforeAll
     static void currenciesAreLent() {

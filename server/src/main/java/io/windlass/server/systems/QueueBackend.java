@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param spreads whether the partitions of new topics spread over the logs
  */
 public record QueueBackend(Optional<KafkaBackend> kafka, MemoryPool batches, boolean spreads) {
-    /** Only a placed cluster spreads topics: the others promise that a send is atomic. */
+    /** Only a placed cluster spreads topics, because a send for several logs takes longer. */
     static QueueBackend of(NodeConfig config, Vertx vertx) {
         return new QueueBackend(
                 config.queue().backend().map(settings -> new KafkaBackend(vertx, settings)),

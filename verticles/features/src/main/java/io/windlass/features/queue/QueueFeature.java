@@ -39,6 +39,8 @@ import io.windlass.features.queue.groups.Taken;
 import io.windlass.features.queue.http.QueueEndpoints;
 import io.windlass.features.queue.http.QueueGlossary;
 import io.windlass.features.queue.kafka.KafkaBroker;
+import io.windlass.features.queue.outbox.OutboxCommand;
+import io.windlass.features.queue.outbox.OutboxEvent;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.ConfigureTopic;
@@ -137,7 +139,8 @@ public final class QueueFeature implements Feature<Topics> {
                     ConfirmCopies.class,
                     Compact.class,
                     CoordinatorCommand.class,
-                    ParticipantCommand.class);
+                    ParticipantCommand.class,
+                    OutboxCommand.class);
     private static final List<MessageType<Event<Topics>>> EVENTS =
             MessageTypes.of(
                     TopicPut.class,
@@ -174,7 +177,8 @@ public final class QueueFeature implements Feature<Topics> {
                     CopiesConfirmed.class,
                     Compacted.class,
                     CoordinatorEvent.class,
-                    ParticipantEvent.class);
+                    ParticipantEvent.class,
+                    OutboxEvent.class);
 
     private final Unpacker unpacker;
     private final boolean spreads;
@@ -188,8 +192,7 @@ public final class QueueFeature implements Feature<Topics> {
     /**
      * Creates the feature.
      *
-     * @param spreads whether the partitions of a new topic spread over the logs. A request with
-     *     messages for several of them is then not atomic.
+     * @param spreads whether the partitions of a new topic spread over the logs
      */
     public QueueFeature(Unpacker unpacker, boolean spreads) {
         this.unpacker = unpacker;

@@ -5,6 +5,7 @@ import io.windlass.features.queue.groups.EndJoining;
 import io.windlass.features.queue.groups.ForgetLetters;
 import io.windlass.features.queue.groups.Leave;
 import io.windlass.features.queue.groups.RemoveGroup;
+import io.windlass.features.queue.outbox.OutboxTimers;
 import io.windlass.features.queue.state.ConsumerGroups;
 import io.windlass.features.queue.state.DeadLetter;
 import io.windlass.features.queue.state.Group;
@@ -60,15 +61,18 @@ final class QueueTimers {
         commands.groups();
         commands.deadLetters();
         commands.due.addAll(TransactionTimers.due(committed, nowNanos));
+        commands.due.addAll(OutboxTimers.due(committed, nowNanos));
         committed.orphans.next().map(RemoveOrphans::new).ifPresent(commands.due::add);
         return commands.due;
     }
 
     /** The commands for other logs. */
     static List<Errand<Topics>> errands(Topics committed) {
-        return Stream.concat(
-                        TopicPlans.errands(committed).stream(),
-                        TransactionTimers.errands(committed).stream())
+        return Stream.of(
+                        TopicPlans.errands(committed),
+                        TransactionTimers.errands(committed),
+                        OutboxTimers.errands(committed))
+                .flatMap(List::stream)
                 .toList();
     }
 

@@ -63,7 +63,11 @@ class FreeingTest {
                         "InitTransactions",
                         "ExtendTransaction",
                         "EnlistProducer",
-                        "StageOffsets"),
+                        "StageOffsets",
+                        "CheckParcel",
+                        "StageParcels",
+                        "DeliverParcel",
+                        "ReceiveParcel"),
                 others);
     }
 
@@ -73,6 +77,7 @@ class FreeingTest {
                         "topics.",
                         "groups.",
                         "transactions.CoordinatorCommand$",
+                        "outbox.OutboxCommand$",
                         "transactions.ParticipantCommand$")
                 .map(place -> Class.forName(QueueFeature.class.getModule(), root + place + command))
                 .anyMatch(type -> type != null && FreeingCommand.class.isAssignableFrom(type));

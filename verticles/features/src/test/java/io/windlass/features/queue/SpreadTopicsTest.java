@@ -69,6 +69,21 @@ class SpreadTopicsTest {
     }
 
     @Test
+    void aMessageThatTheTopicRefusesKeepsTheOthersOutOfAllLogs() {
+        queue.call(
+                "PUT /v1/topics/{topic}",
+                "topic",
+                "orders",
+                "config",
+                Map.of("cleanup.policy", "compact"));
+
+        assertInstanceOf(
+                Rejected.class,
+                post(List.of(Map.of("partition", 0L, "key", "k"), Map.of("partition", 1L))));
+        assertEquals(List.of("0", "0", "0", "0", "0", "0"), ends());
+    }
+
+    @Test
     void aMessageIdCountsOnceInAllLogs() {
         for (long partition = 0; partition < 3; partition++) {
             assertEquals(

@@ -1,38 +1,30 @@
 package io.windlass.features.queue.http;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.outbox.AtomicSend;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.answer.PartialWriter;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Sends the messages of one request to a spread topic: a command to each log that gets any.
+ * Sends the messages of one request to a spread topic, all of them or none.
  *
  * <p>A log knows only its own message ids. A message whose id any log knows goes there, and one
  * without a key goes where its id leads, so a retry meets the first attempt.
  */
 record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions, long nowNanos)
         implements Plan<Topics> {
-    private static final Unavailable IN_PART =
-            new Unavailable(
-                    Unavailable.Reason.OUTCOME_UNKNOWN,
-                    "only some partitions have taken their messages: send the same request again");
-
     @Override
     public Step<Topics> begin(int logs) {
         if (request.messages().stream().anyMatch(one -> one.partition().orElse(0) >= partitions)) {
@@ -54,14 +46,26 @@ record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions
                 IntStream.range(0, contents.size())
                         .mapToObj(index -> partitionOf(index, byId))
                         .toList();
-        Map<Integer, List<Send.Part>> byShift = new TreeMap<>();
+        IntUnaryOperator logOf =
+                partition ->
+                        request.topic().route().shifted(partition).partition(logs).orElseThrow();
+        Map<Integer, List<Send.Part>> byLog = new LinkedHashMap<>();
         for (Send.Part part : request.parts(contents, chosen::get)) {
-            byShift.computeIfAbsent(part.partition() % logs, none -> new ArrayList<>()).add(part);
+            byLog.computeIfAbsent(logOf.applyAsInt(part.partition()), none -> new ArrayList<>())
+                    .add(part);
         }
-        return send(
-                byShift.entrySet().iterator(),
-                new TreeMap<>(),
-                chosen.stream().map(partition -> partition % logs).toList());
+        List<Map.Entry<Integer, Send>> sends = new ArrayList<>();
+        byLog.forEach((log, parts) -> sends.add(Map.entry(log, new Send(request.topic(), parts))));
+        return new AtomicSend(
+                        logs,
+                        partitions,
+                        sends,
+                        results -> {
+                            List<Document> all =
+                                    Logs.merge(results, chosen.stream().map(logOf::applyAsInt));
+                            return Answer.done(out -> out.list("results", all));
+                        })
+                .begin();
     }
 
     private int partitionOf(int index, Map<Id128, Integer> byId) {
@@ -78,38 +82,5 @@ record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions
                                                         partitions,
                                                         fresh.high() ^ fresh.low())))
                 .orElseGet(() -> message.partitionOf(content, partitions, nowNanos));
-    }
-
-    private Step<Topics> send(
-            Iterator<Map.Entry<Integer, List<Send.Part>>> rest,
-            Map<Integer, List<Document>> results,
-            List<Integer> order) {
-        if (!rest.hasNext()) {
-            List<Document> all = Logs.merge(results, order.stream());
-            return new Done<>(Answer.done(out -> out.list("results", all)));
-        }
-        Map.Entry<Integer, List<Send.Part>> next = rest.next();
-        Route route = request.topic().route().shifted(next.getKey());
-        return new Execute<>(
-                new Verb.Intent<>(route, new Send(request.topic(), next.getValue())),
-                answer -> {
-                    if (!(answer instanceof Answer.Accepted accepted)) {
-                        return new Done<>(results.isEmpty() ? answer : IN_PART);
-                    }
-                    results.put(next.getKey(), results(accepted.document()));
-                    return send(rest, results, order);
-                });
-    }
-
-    private static List<Document> results(Document answer) {
-        List<Document> results = new ArrayList<>();
-        answer.write(
-                new PartialWriter() {
-                    @Override
-                    public void list(String name, List<? extends Document> values) {
-                        results.addAll(values);
-                    }
-                });
-        return results;
     }
 }

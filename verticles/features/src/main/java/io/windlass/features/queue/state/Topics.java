@@ -35,6 +35,7 @@ public final class Topics {
                                     OpenKeys.ROWS,
                                     Purge.ROWS),
                             Spreads.TABLES,
+                            SendOutbox.TABLES,
                             Transactions.TABLES,
                             TimeBounds.TABLES)
                     .flatMap(List::stream)
@@ -59,6 +60,7 @@ public final class Topics {
     public final Indexes indexes;
     public final MessageIds messageIds;
     public final Spreads spreads;
+    public final SendOutbox outbox;
     public final Compactions compactions;
     public final Transactions transactions;
     public final TopicConfigs configs;
@@ -83,6 +85,7 @@ public final class Topics {
         this.pages = indexes.pages;
         this.messageIds = new MessageIds(source, this);
         this.spreads = new Spreads(source, this);
+        this.outbox = new SendOutbox(source);
         this.purges = Purge.ROWS.in(source);
         this.configs = new TopicConfigs(source);
         this.timestamps = new TimeBounds(source, this);

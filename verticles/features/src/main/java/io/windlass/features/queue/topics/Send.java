@@ -80,18 +80,24 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         if (refusal.isPresent()) {
             return Outcome.refused(refusal.get());
         }
-        List<Sent.Put> puts = new Putting(state, found.get(), moment).all(parts);
-        Sent sent = new Sent(config.isLogAppendTime() ? stamped(moment) : this, puts);
+        return store(state, found.get(), moment);
+    }
+
+    /** The outcome after all checks have passed. */
+    public Outcome<Topics> store(Topics state, Topic found, Moment moment) {
+        List<Sent.Put> puts = new Putting(state, found, moment).all(parts);
+        Sent sent =
+                new Sent(state.configs.of(found).isLogAppendTime() ? stamped(moment) : this, puts);
         return puts.stream().anyMatch(Sent.Put::isNew)
-                ? logged(sent, state, found.get(), moment)
+                ? logged(sent, state, found, moment)
                 : Outcome.answered(sent.answer(state, moment));
     }
 
     /**
-     * At its default the size has no effect, because HTTP takes larger batches than Kafka's
-     * clients.
+     * The reason why a topic refuses these batches. At its default the size has no effect, because
+     * HTTP takes larger batches than Kafka's clients.
      */
-    private Optional<QueueRejection> refusal(TopicConfig config) {
+    public Optional<QueueRejection> refusal(TopicConfig config) {
         int bytesMax = config.maxMessageBytes();
         if (bytesMax < Batch.BYTES_MAX
                 && parts.stream().anyMatch(part -> part.batch.size() > bytesMax)) {

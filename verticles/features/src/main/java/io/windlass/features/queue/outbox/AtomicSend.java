@@ -1,0 +1,161 @@
+package io.windlass.features.queue.outbox;
+
+import io.windlass.features.queue.outbox.OutboxCommand.CheckParcel;
+import io.windlass.features.queue.outbox.OutboxCommand.Checked;
+import io.windlass.features.queue.outbox.OutboxEvent.ParcelsStaged;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.SendOutbox;
+import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.Send;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.AnswerNumbers;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.PartialWriter;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** The steps of one request that stores messages in some logs: in all of them, or in none. */
+public final class AtomicSend {
+    private static final Unavailable UNDER_WAY =
+            new Unavailable(
+                    Unavailable.Reason.OUTCOME_UNKNOWN,
+                    "the messages are accepted, and their offsets are not known yet: send the"
+                            + " same request again only if each has a message_id");
+
+    private final Topic.Id topic;
+    private final int partitions;
+    private final int home;
+    private final int source;
+    private final List<Map.Entry<Integer, Send>> sends;
+    private final Function<Map<Integer, List<Document>>, Answer> then;
+    private final List<Checked> checked = new ArrayList<>();
+    private final List<SendOutbox.Serial> delivered = new ArrayList<>();
+    private final Map<Integer, List<Document>> results = new TreeMap<>();
+
+    /**
+     * Prepares the steps.
+     *
+     * @param partitions the partition count by which the messages were placed
+     * @param sends by the index of their log; the first one keeps the outbox
+     * @param then makes the answer of the results of each log
+     */
+    public AtomicSend(
+            int logs,
+            int partitions,
+            List<Map.Entry<Integer, Send>> sends,
+            Function<Map<Integer, List<Document>>, Answer> then) {
+        this.topic = sends.get(0).getValue().topic();
+        this.partitions = partitions;
+        this.home = topic.route().partition(logs).orElseThrow();
+        this.source = sends.get(0).getKey();
+        this.sends = sends;
+        this.then = then;
+    }
+
+    /** The route to a log; {@code home} is the index of the topic's own. */
+    static Route route(Topic.Id topic, int log, int home) {
+        return topic.route().shifted(log - home);
+    }
+
+    /** The first step. Messages for one log need no outbox. */
+    public Plan.Step<Topics> begin() {
+        if (sends.size() > 1) {
+            return check();
+        }
+        return execute(
+                source,
+                sends.get(0).getValue(),
+                answer ->
+                        new Plan.Done<>(
+                                answer instanceof Answer.Accepted
+                                        ? then.apply(Map.of(source, results(answer)))
+                                        : answer));
+    }
+
+    private Plan.Step<Topics> check() {
+        if (checked.size() == sends.size()) {
+            return execute(
+                    source,
+                    new OutboxCommand.StageParcels(topic, source, home, checked),
+                    answer ->
+                            answer instanceof Answer.Accepted
+                                    ? deliver(answer, checked.iterator())
+                                    : new Plan.Done<>(answer));
+        }
+        Map.Entry<Integer, Send> next = sends.get(checked.size());
+        return execute(
+                next.getKey(),
+                new CheckParcel(topic, partitions, source),
+                answer -> {
+                    if (!(answer instanceof Answer.Accepted)) {
+                        return new Plan.Done<>(answer);
+                    }
+                    checked.add(
+                            new Checked(
+                                    next.getKey(),
+                                    (int) AnswerNumbers.of(answer, CheckParcel.TOPIC_NUMBER),
+                                    AnswerNumbers.of(answer, CheckParcel.HIGHEST),
+                                    next.getValue()));
+                    return check();
+                });
+    }
+
+    /** A log that fails does not hold up the others. */
+    private Plan.Step<Topics> deliver(Answer staged, Iterator<Checked> rest) {
+        if (!rest.hasNext()) {
+            Answer answer = results.size() == sends.size() ? then.apply(results) : UNDER_WAY;
+            return execute(
+                    source,
+                    new OutboxCommand.ConfirmParcels(delivered),
+                    any -> new Plan.Done<>(answer));
+        }
+        Checked next = rest.next();
+        long number = AnswerNumbers.of(staged, ParcelsStaged.NUMBER + next.log());
+        return execute(
+                next.log(),
+                new OutboxCommand.DeliverParcel(
+                        new SendOutbox.Serial(source, number),
+                        AnswerNumbers.of(staged, ParcelsStaged.CONFIRMED + next.log()),
+                        next.topicNumber(),
+                        next.send()),
+                answer -> {
+                    if (answer instanceof Answer.Accepted) {
+                        delivered.add(new SendOutbox.Serial(next.log(), number));
+                    }
+                    List<Document> some = results(answer);
+                    if (!some.isEmpty()) {
+                        results.put(next.log(), some);
+                    }
+                    return deliver(staged, rest);
+                });
+    }
+
+    private Plan.Step<Topics> execute(
+            int log, QueueCommand command, Function<Answer, Plan.Step<Topics>> next) {
+        return new Plan.Execute<>(new Verb.Intent<>(route(topic, log, home), command), next);
+    }
+
+    private static List<Document> results(Answer answer) {
+        List<Document> all = new ArrayList<>();
+        if (answer instanceof Answer.Accepted accepted) {
+            accepted.document()
+                    .write(
+                            new PartialWriter() {
+                                @Override
+                                public void list(String name, List<? extends Document> values) {
+                                    all.addAll(values);
+                                }
+                            });
+        }
+        return all;
+    }
+}

@@ -1,0 +1,63 @@
+package io.windlass.features.queue.outbox;
+
+import io.windlass.base.wire.Source;
+import io.windlass.features.queue.state.SendOutbox;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.Send;
+import io.windlass.kernel.feature.Errand;
+import io.windlass.kernel.record.MessageTypes;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.MessageType;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The steps by which a leader delivers the parcels that their requests have left behind. */
+public final class OutboxTimers {
+    /** Until then a request delivers its parcels itself, and so learns their offsets. */
+    private static final long OVERDUE_NANOS = 5_000_000_000L;
+
+    /** For each log and round of errands; a parcel has up to 2 MB. */
+    private static final int PARCELS_MAX = 4;
+
+    private static final MessageType<Send> SEND = MessageTypes.<Send>of(Send.class).get(0);
+
+    private OutboxTimers() {}
+
+    /** The commands whose time has come. */
+    public static List<Command<Topics>> due(Topics rows, long nowNanos) {
+        List<Command<Topics>> due = new ArrayList<>();
+        for (SendOutbox.Outgoing to : rows.outbox.unconfirmed()) {
+            rows.outbox
+                    .between(to.log(), Math.max(to.confirmed(), to.overdue()), to.last())
+                    .takeWhile(parcel -> parcel.timeNanos() + OVERDUE_NANOS <= nowNanos)
+                    .reduce((earlier, later) -> later)
+                    .ifPresent(last -> due.add(new OutboxCommand.RetryParcels(last.serial())));
+        }
+        return due;
+    }
+
+    /** The deliveries of overdue parcels. */
+    public static List<Errand<Topics>> errands(Topics rows) {
+        List<Errand<Topics>> errands = new ArrayList<>();
+        for (SendOutbox.Outgoing to : rows.outbox.unconfirmed()) {
+            rows.outbox
+                    .between(to.log(), to.confirmed(), to.overdue())
+                    .limit(PARCELS_MAX)
+                    .forEach(parcel -> errands.add(errand(rows, parcel, to.confirmed())));
+        }
+        return errands;
+    }
+
+    private static Errand<Topics> errand(Topics rows, SendOutbox.Parcel parcel, long confirmed) {
+        SendOutbox.Serial serial = parcel.serial();
+        return new Errand<>(
+                AtomicSend.route(parcel.topic(), serial.log(), parcel.home()),
+                new OutboxCommand.DeliverParcel(
+                        new SendOutbox.Serial(parcel.source(), serial.number()),
+                        confirmed,
+                        parcel.topicNumber(),
+                        SEND.read(new Source(rows.outbox.content(serial)))),
+                AtomicSend.route(parcel.topic(), parcel.source(), parcel.home()),
+                new OutboxCommand.ConfirmParcels(List.of(serial)));
+    }
+}
