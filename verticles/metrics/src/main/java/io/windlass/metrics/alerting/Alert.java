@@ -1,5 +1,6 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.Labels;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.metrics.alerting.Alert.State;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matcher;
 import io.windlass.metrics.promql.Matchers;

@@ -1,5 +1,7 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.metrics.config.Json;
+
 /**
  * The answer to a client.
  *

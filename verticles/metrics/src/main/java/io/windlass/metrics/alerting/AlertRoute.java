@@ -1,5 +1,7 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matcher;
 import java.util.List;

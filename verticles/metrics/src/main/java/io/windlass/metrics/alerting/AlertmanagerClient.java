@@ -2,6 +2,7 @@ package io.windlass.metrics.alerting;
 
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.Outside;
+import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.Matcher;
 import java.util.List;
 import java.util.Map;

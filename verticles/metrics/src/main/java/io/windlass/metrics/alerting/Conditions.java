@@ -1,5 +1,6 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.promql.Matcher;
 import io.windlass.metrics.promql.Matchers;
 import io.windlass.metrics.promql.QueryException;

@@ -17,6 +17,7 @@ import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.AlertsQuestion;
 import io.windlass.metrics.alertstore.AlertsRejection;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.config.AlertingException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -13,6 +13,7 @@ import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.webhook.StandardWebhooks;
+import io.windlass.metrics.config.Json;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -7,6 +7,8 @@ import io.windlass.kernel.effect.CallResult;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,6 +3,8 @@ package io.windlass.metrics.alerting;
 import io.windlass.base.wire.Urls;
 import io.windlass.edge.node.outbound.HttpUrl;
 import io.windlass.kernel.webhook.StandardWebhooks;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -3,6 +3,8 @@ package io.windlass.metrics.alerting;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.metrics.alerting.template.Template;
 import io.windlass.metrics.alerting.template.TemplateException;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.Durations;
 import io.windlass.metrics.promql.Engine;
 import io.windlass.metrics.promql.QueryException;

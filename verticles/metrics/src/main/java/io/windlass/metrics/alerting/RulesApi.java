@@ -2,6 +2,8 @@ package io.windlass.metrics.alerting;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.metrics.alerting.Alert.State;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.QueryException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package io.windlass.metrics.alerting;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.config.AlertingException;
 import java.util.Map;
 
 /**

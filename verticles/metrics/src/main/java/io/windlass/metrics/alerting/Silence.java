@@ -1,6 +1,8 @@
 package io.windlass.metrics.alerting;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.Matcher;
 import io.windlass.metrics.promql.Matchers;
 import io.windlass.metrics.promql.QueryException;

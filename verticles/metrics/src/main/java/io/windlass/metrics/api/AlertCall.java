@@ -10,7 +10,7 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.metrics.alerting.AlertRequest;
 import io.windlass.metrics.alerting.AlertResponse;
-import io.windlass.metrics.alerting.AlertingException;
+import io.windlass.metrics.config.AlertingException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 

@@ -7,7 +7,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.field.FieldType;
-import io.windlass.metrics.alerting.AlertingException;
+import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.promql.QueryException;
 import java.util.ArrayList;

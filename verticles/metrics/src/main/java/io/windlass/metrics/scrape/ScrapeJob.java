@@ -2,8 +2,8 @@ package io.windlass.metrics.scrape;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.windlass.metrics.alerting.AlertingException;
-import io.windlass.metrics.alerting.Yaml;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.QueryException;
 import java.net.URLEncoder;

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.promql.Series;

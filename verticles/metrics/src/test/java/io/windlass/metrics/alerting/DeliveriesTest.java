@@ -12,6 +12,8 @@ import io.windlass.metrics.alerting.Notification.Way;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

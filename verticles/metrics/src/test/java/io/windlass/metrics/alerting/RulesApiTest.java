@@ -9,6 +9,8 @@ import io.vertx.core.Vertx;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alertstore.AlertsCommand;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.promql.QueryRoom;

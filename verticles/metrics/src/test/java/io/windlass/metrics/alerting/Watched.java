@@ -3,6 +3,7 @@ package io.windlass.metrics.alerting;
 import io.windlass.metrics.alerting.Entries.Snapshot;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matchers;
 import io.windlass.metrics.promql.SampleBudget;

@@ -1,4 +1,4 @@
-package io.windlass.metrics.alerting;
+package io.windlass.metrics.config;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;

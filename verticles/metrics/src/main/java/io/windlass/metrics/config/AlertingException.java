@@ -1,4 +1,4 @@
-package io.windlass.metrics.alerting;
+package io.windlass.metrics.config;
 
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Answer;
@@ -19,20 +19,20 @@ public final class AlertingException extends RuntimeException {
         this.status = status;
     }
 
-    static AlertingException invalid(String message) {
+    public static AlertingException invalid(String message) {
         return new AlertingException(INVALID, message);
     }
 
-    static AlertingException unknown(String message) {
+    public static AlertingException unknown(String message) {
         return new AlertingException(UNKNOWN, message);
     }
 
-    static AlertingException unavailable(String message) {
+    public static AlertingException unavailable(String message) {
         return new AlertingException(UNAVAILABLE, message);
     }
 
     /** The exception for an answer of the log other than a success. */
-    static AlertingException of(Answer refusal) {
+    public static AlertingException of(Answer refusal) {
         Problem problem = Problem.of(refusal);
         return new AlertingException(
                 problem.status(),

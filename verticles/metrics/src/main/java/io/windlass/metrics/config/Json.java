@@ -1,4 +1,4 @@
-package io.windlass.metrics.alerting;
+package io.windlass.metrics.config;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Records and trees as JSON and YAML. */
-final class Json {
+public final class Json {
 
-    static final ObjectMapper MAPPER =
+    public static final ObjectMapper MAPPER =
             JsonMapper.builder()
                     .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
                     .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -30,7 +30,7 @@ final class Json {
 
     private Json() {}
 
-    static String write(Object value) {
+    public static String write(Object value) {
         try {
             return MAPPER.writeValueAsString(value);
         } catch (JsonProcessingException bug) {
@@ -43,7 +43,7 @@ final class Json {
      *
      * @throws AlertingException if the text is none
      */
-    static <T> T read(String text, Class<T> type) {
+    public static <T> T read(String text, Class<T> type) {
         try {
             T value = MAPPER.readValue(text, type);
             if (value != null) {
@@ -58,7 +58,7 @@ final class Json {
     /**
      * Refuses a member of {@code object}, at any depth, that the record {@code type} does not have.
      */
-    static void checkMembers(JsonNode object, Class<?> type) {
+    public static void checkMembers(JsonNode object, Class<?> type) {
         try {
             MAPPER.readerFor(type)
                     .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -73,7 +73,7 @@ final class Json {
     }
 
     /** Refuses a member of {@code object} that is not among {@code known}. */
-    static void checkMembers(JsonNode object, List<String> known) {
+    public static void checkMembers(JsonNode object, List<String> known) {
         object.fieldNames()
                 .forEachRemaining(
                         name -> {
@@ -88,7 +88,7 @@ final class Json {
     }
 
     /** A tree from JSON or YAML, of which JSON is a part. */
-    static JsonNode tree(String text) {
+    public static JsonNode tree(String text) {
         JsonNode tree = Yaml.read(text);
         if (tree.isObject()) {
             return tree;
@@ -102,7 +102,7 @@ final class Json {
     }
 
     /** The members of an object as texts. */
-    static Map<String, String> texts(JsonNode object) {
+    public static Map<String, String> texts(JsonNode object) {
         Map<String, String> texts = new LinkedHashMap<>();
         object.properties().forEach(one -> texts.put(one.getKey(), one.getValue().asText("")));
         return texts;
