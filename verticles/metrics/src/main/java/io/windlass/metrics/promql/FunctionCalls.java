@@ -1,5 +1,7 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.math.MathFunctions;
+import io.windlass.metrics.promql.math.Quantiles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.math.Mean;
+
 /** Changes of counters and gauges over time, computed exactly as in Prometheus. */
 final class Rates {
 

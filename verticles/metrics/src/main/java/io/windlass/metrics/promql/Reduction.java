@@ -1,5 +1,6 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.math.Mean;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;

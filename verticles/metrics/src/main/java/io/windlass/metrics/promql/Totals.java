@@ -1,5 +1,7 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.math.Mean;
+
 /**
  * The counts and sums of the raw samples behind rollups.
  *

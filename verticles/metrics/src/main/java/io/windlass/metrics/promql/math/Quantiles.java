@@ -1,9 +1,9 @@
-package io.windlass.metrics.promql;
+package io.windlass.metrics.promql.math;
 
 import java.util.Arrays;
 
 /** Quantiles of numbers. */
-final class Quantiles {
+public final class Quantiles {
 
     private Quantiles() {}
 
@@ -11,7 +11,7 @@ final class Quantiles {
      * Interpolates a quantile between the two nearest values. NaN counts as the smallest. Sorts the
      * array.
      */
-    static double of(double share, double[] values, int count) {
+    public static double of(double share, double[] values, int count) {
         if (count == 0 || Double.isNaN(share)) {
             return Double.NaN;
         }
@@ -40,7 +40,7 @@ final class Quantiles {
     }
 
     /** Whether a quantile parameter is between 0 and 1. */
-    static boolean isShare(double share) {
+    public static boolean isShare(double share) {
         return share >= 0 && share <= 1;
     }
 }

@@ -1,4 +1,4 @@
-package io.windlass.metrics.promql;
+package io.windlass.metrics.promql.math;
 
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -9,7 +9,7 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToIntFunction;
 
 /** Functions of one number. */
-final class MathFunctions {
+public final class MathFunctions {
 
     /** The last second of the year 9999, the limit of the date functions. */
     private static final double LAST_SECOND = 253_402_300_799d;
@@ -61,11 +61,11 @@ final class MathFunctions {
         return Map.copyOf(all);
     }
 
-    static DoubleUnaryOperator named(String name) {
+    public static DoubleUnaryOperator named(String name) {
         return ALL.get(name);
     }
 
-    static boolean has(String name) {
+    public static boolean has(String name) {
         return ALL.containsKey(name);
     }
 
@@ -85,7 +85,7 @@ final class MathFunctions {
         };
     }
 
-    static double round(double value, double to) {
+    public static double round(double value, double to) {
         double parts = 1 / to;
         return Math.floor(value * parts + 0.5) / parts;
     }

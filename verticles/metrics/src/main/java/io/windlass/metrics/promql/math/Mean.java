@@ -1,12 +1,12 @@
-package io.windlass.metrics.promql;
+package io.windlass.metrics.promql.math;
 
 /**
  * A sum and a mean of numbers of very different sizes, by the summation of Kahan and Neumaier. A
  * mean whose sum would overflow is updated incrementally.
  */
-final class Mean {
+public final class Mean {
     /** The numbers that hold a mean in an array; the first is its count. */
-    static final int STATE_WIDTH = 5;
+    public static final int STATE_WIDTH = 5;
 
     private double sum;
     private double lost;
@@ -14,7 +14,7 @@ final class Mean {
     private long count;
     private boolean stepwise;
 
-    void add(double value) {
+    public void add(double value) {
         count++;
         if (!stepwise) {
             double before = sum;
@@ -51,12 +51,12 @@ final class Mean {
         return next;
     }
 
-    double mean() {
+    public double mean() {
         return stepwise ? mean + lost : sum / count + lost / count;
     }
 
     /** The compensated sum of the first {@code count} values; infinite if it overflows. */
-    static double sum(double[] values, int count) {
+    public static double sum(double[] values, int count) {
         Mean total = new Mean();
         for (int i = 0; i < count; i++) {
             total.sum = total.plus(values[i], total.sum);
@@ -64,16 +64,16 @@ final class Mean {
         return total.total();
     }
 
-    void addToSum(double value) {
+    public void addToSum(double value) {
         sum = plus(value, sum);
     }
 
-    double total() {
+    public double total() {
         return Double.isInfinite(sum) ? sum : sum + lost;
     }
 
     /** The variance by the method of Welford. */
-    static double variance(double[] values, int count) {
+    public static double variance(double[] values, int count) {
         Mean mean = new Mean();
         Mean squares = new Mean();
         for (int i = 0; i < count; i++) {
@@ -85,14 +85,14 @@ final class Mean {
     }
 
     /** Adds to a sum that {@code state} holds in two numbers from {@code at} on. */
-    static void addToSum(double[] state, int at, double value) {
+    public static void addToSum(double[] state, int at, double value) {
         Mean total = sumAt(state, at);
         total.addToSum(value);
         state[at] = total.sum;
         state[at + 1] = total.lost;
     }
 
-    static double total(double[] state, int at) {
+    public static double total(double[] state, int at) {
         return sumAt(state, at).total();
     }
 
@@ -104,7 +104,7 @@ final class Mean {
     }
 
     /** Adds to a mean that {@code state} holds from {@code at} on. */
-    static void addToMean(double[] state, int at, double value) {
+    public static void addToMean(double[] state, int at, double value) {
         Mean one = meanAt(state, at);
         one.add(value);
         state[at] = (double) one.count;
@@ -114,7 +114,7 @@ final class Mean {
         state[at + 4] = one.stepwise ? 1 : 0;
     }
 
-    static double mean(double[] state, int at) {
+    public static double mean(double[] state, int at) {
         return meanAt(state, at).mean();
     }
 
