@@ -1,2 +1,2 @@
-/** Reads the YAML and JSON in which users define rules, receivers and scrape jobs. */
+/** Reads the parts that the configuration files of Prometheus and Alertmanager have in common. */
 package io.windlass.metrics.config;

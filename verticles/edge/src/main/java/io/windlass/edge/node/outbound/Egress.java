@@ -12,6 +12,7 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.SocketAddress;
+import io.windlass.kernel.effect.HttpOptions.Tls;
 import io.windlass.kernel.endpoint.Principal;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +50,12 @@ public final class Egress {
      */
     public Future<HttpClientRequest> request(
             int tenant, HttpMethod method, String text, long timeoutMillis) {
+        return request(tenant, method, text, timeoutMillis, Tls.USUAL);
+    }
+
+    /** The same with other TLS options, whose files have been read. */
+    Future<HttpClientRequest> request(
+            int tenant, HttpMethod method, String text, long timeoutMillis, Tls tls) {
         Optional<HttpUrl> read = HttpUrl.read(text);
         if (read.isEmpty()) {
             return Future.failedFuture("the URL is not valid");
@@ -66,16 +73,14 @@ public final class Egress {
                         .setIdleTimeout(timeoutMillis)
                         .putHeader(HttpHeaders.USER_AGENT, settings.agent())
                         .putHeader(HttpHeaders.HOST, url.authority());
-        url.login()
-                .ifPresent(
-                        login ->
-                                options.putHeader(
-                                        HttpHeaders.AUTHORIZATION,
-                                        "Basic "
-                                                + Base64.getEncoder()
-                                                        .encodeToString(
-                                                                login.getBytes(
-                                                                        StandardCharsets.UTF_8))));
+        url.login().ifPresent(login -> options.putHeader(HttpHeaders.AUTHORIZATION, basic(login)));
+        if (url.isSecure() && !tls.equals(Tls.USUAL)) {
+            options.setSslOptions(ClientTls.of(tls, settings.trust()));
+        }
+        if (url.isSecure() && !tls.serverName().isEmpty()) {
+            options.setHost(tls.serverName())
+                    .setServer(SocketAddress.inetSocketAddress(url.port(), url.host()));
+        }
         Optional<ProxyOptions> proxy = settings.proxyFor(url.host());
         proxy.ifPresent(options::setProxyOptions);
         if (proxy.isPresent() && tenant == Principal.OWNER) {
@@ -92,6 +97,12 @@ public final class Egress {
         return addresses(url.host())
                 .compose(all -> allowed(tenant, url, all))
                 .compose(all -> connect(options, all));
+    }
+
+    /** The header {@code Authorization} for {@code user:password}. */
+    static String basic(String login) {
+        return "Basic "
+                + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
     }
 
     private Future<List<InetAddress>> addresses(String host) {

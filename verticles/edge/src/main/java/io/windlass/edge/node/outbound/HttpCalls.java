@@ -6,9 +6,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
@@ -31,7 +29,7 @@ public final class HttpCalls {
     private final EgressSettings settings;
     private Optional<CompletableFuture<Client>> client = Optional.empty();
 
-    private record Client(ContextInternal loop, Egress egress) {}
+    private record Client(ContextInternal loop, HttpExchanges exchanges) {}
 
     /** Makes calls for {@code node}, until that is closed. */
     public HttpCalls(Vertx node, EgressSettings settings) {
@@ -77,7 +75,7 @@ public final class HttpCalls {
                         new PoolOptions()
                                 .setHttp1MaxSize(CONNECTIONS_MAX)
                                 .setMaxWaitQueueSize(WAITING_MAX));
-        return new Client(own.createEventLoopContext(), egress);
+        return new Client(own.createEventLoopContext(), new HttpExchanges(own, egress));
     }
 
     /** Passes the result to {@code onResult} on the caller's context. */
@@ -88,26 +86,15 @@ public final class HttpCalls {
                         outbound ->
                                 outbound.loop
                                         .succeededFuture()
-                                        .compose(on -> send(outbound.egress, call)))
+                                        .compose(on -> send(outbound.exchanges, call)))
                 .onComplete(result);
         result.future()
                 .otherwise(failure -> CallResult.failed(describe(failure)))
                 .onSuccess(onResult::accept);
     }
 
-    private static Future<CallResult> send(Egress egress, HttpCall call) {
-        return egress.request(
-                        call.tenant(),
-                        HttpMethod.valueOf(call.method()),
-                        call.url(),
-                        TimeUnit.SECONDS.toMillis(ANSWER_SECONDS))
-                .compose(
-                        request -> {
-                            call.headers().forEach(request::putHeader);
-                            return request.send(Buffer.buffer(call.body()))
-                                    .compose(response -> read(request, response));
-                        })
-                .timeout(ANSWER_SECONDS, TimeUnit.SECONDS);
+    private static Future<CallResult> send(HttpExchanges exchanges, HttpCall call) {
+        return exchanges.send(call, TimeUnit.SECONDS.toMillis(ANSWER_SECONDS), HttpCalls::read);
     }
 
     private static String describe(Throwable failure) {
@@ -116,7 +103,7 @@ public final class HttpCalls {
     }
 
     /** Reads the response; if the body is too large, only the status is kept. */
-    private static Future<CallResult> read(HttpClientRequest request, HttpClientResponse response) {
+    private static Future<CallResult> read(HttpClientResponse response) {
         Promise<CallResult> result = Promise.promise();
         Buffer body = Buffer.buffer();
         response.handler(
@@ -124,7 +111,7 @@ public final class HttpCalls {
                     if (body.length() + chunk.length() <= BODY_BYTES_MAX) {
                         body.appendBuffer(chunk);
                     } else if (result.tryComplete(result(response, Buffer.buffer()))) {
-                        request.reset();
+                        response.request().reset();
                     }
                 });
         response.exceptionHandler(result::tryFail);

@@ -1,0 +1,103 @@
+package io.windlass.edge.node.outbound;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.windlass.kernel.effect.HttpOptions;
+import io.windlass.kernel.effect.HttpOptions.ClientGrant;
+import io.windlass.kernel.effect.HttpOptions.Secret;
+import io.windlass.kernel.effect.HttpOptions.Tls;
+import io.windlass.kernel.endpoint.Principal;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The texts of the files that the options of one request name. */
+final class SecretFiles {
+    private static final int BYTES_MAX = 1 << 20;
+
+    private final Map<String, String> texts = new HashMap<>();
+
+    private SecretFiles() {}
+
+    /** Reads the files off the event loop; fails for a tenant other than 0. */
+    static Future<SecretFiles> read(Vertx vertx, int tenant, HttpOptions options) {
+        List<String> names =
+                Stream.of(
+                                options.headers().stream().map(HttpOptions.Header::value),
+                                options.login().stream().flatMap(SecretFiles::secrets),
+                                secrets(options.tls()))
+                        .flatMap(some -> some)
+                        .map(Secret::file)
+                        .filter(name -> !name.isEmpty())
+                        .distinct()
+                        .toList();
+        SecretFiles files = new SecretFiles();
+        if (names.isEmpty()) {
+            return Future.succeededFuture(files);
+        }
+        if (tenant != Principal.OWNER) {
+            return Future.failedFuture("only tenant 0 may name files of the host");
+        }
+        return vertx.executeBlocking(() -> files.with(names), false);
+    }
+
+    private SecretFiles with(List<String> names) throws IOException {
+        for (String name : names) {
+            Path file = Path.of(name);
+            if (!Files.isRegularFile(file)
+                    || !Files.isReadable(file)
+                    || Files.size(file) > BYTES_MAX) {
+                throw new IOException(name + " is not a readable file of at most 1 MiB");
+            }
+            texts.put(name, new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip());
+        }
+        return this;
+    }
+
+    private static Stream<Secret> secrets(HttpOptions.Login login) {
+        if (login instanceof HttpOptions.Basic basic) {
+            return Stream.of(basic.user(), basic.password());
+        }
+        if (login instanceof ClientGrant grant) {
+            return Stream.concat(Stream.of(grant.id(), grant.secret()), secrets(grant.tls()));
+        }
+        return Stream.of(((HttpOptions.Credentials) login).credentials());
+    }
+
+    private static Stream<Secret> secrets(Tls tls) {
+        return Stream.of(tls.authority(), tls.certificate(), tls.key());
+    }
+
+    String text(Secret secret) {
+        return texts.getOrDefault(secret.file(), secret.text());
+    }
+
+    /** Keeps the name of the file, so that an empty one does not count as a missing member. */
+    private Secret inlined(Secret secret) {
+        return new Secret(text(secret), secret.file());
+    }
+
+    Tls inlined(Tls tls) {
+        return new Tls(
+                inlined(tls.authority()),
+                inlined(tls.certificate()),
+                inlined(tls.key()),
+                tls.serverName(),
+                tls.isUnverified(),
+                tls.protocols());
+    }
+
+    ClientGrant inlined(ClientGrant grant) {
+        return new ClientGrant(
+                grant.url(),
+                inlined(grant.id()),
+                inlined(grant.secret()),
+                grant.parameters(),
+                inlined(grant.tls()));
+    }
+}

@@ -1,0 +1,216 @@
+package io.windlass.metrics.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.windlass.metrics.promql.Durations;
+import io.windlass.metrics.promql.QueryException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/**
+ * An object of a configuration file that knows its path and the members that were read. A member
+ * that is {@code null} counts as missing. A wrong value throws a {@link QueryException} with its
+ * path; warnings and unsupported members are collected for the whole file.
+ */
+public final class Section {
+    private static final int NOTES_MAX = 200;
+
+    private final JsonNode node;
+    private final String path;
+    private final Notes notes;
+    private final Set<String> read = new HashSet<>();
+
+    /** The findings in one file, each as {@code path: text}. */
+    private record Notes(List<String> warnings, List<String> unsupported, List<String> files) {}
+
+    private Section(JsonNode node, String path, Notes notes) {
+        if (!node.isObject() && isGiven(node)) {
+            throw QueryException.badData(
+                    (path.isEmpty() ? "the body" : path) + " has to be an object");
+        }
+        this.node = node;
+        this.path = path;
+        this.notes = notes;
+    }
+
+    /** The root of a file. */
+    public static Section of(JsonNode root) {
+        return of(root, "");
+    }
+
+    /** A part of a file whose other parts are read in another way. */
+    public static Section of(JsonNode part, String path) {
+        return new Section(
+                part, path, new Notes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+    }
+
+    private static boolean isGiven(JsonNode value) {
+        return !value.isMissingNode() && !value.isNull();
+    }
+
+    /** The object as it is written. */
+    public JsonNode node() {
+        return node;
+    }
+
+    /** The names of all members. */
+    public List<String> names() {
+        return node.properties().stream().map(Map.Entry::getKey).toList();
+    }
+
+    /** Whether a member is given and is no empty text, list or object. It counts as read. */
+    public boolean has(String name) {
+        JsonNode value = value(name);
+        return value.isContainerNode() ? !value.isEmpty() : !value.asText("").isEmpty();
+    }
+
+    private JsonNode value(String name) {
+        read.add(name);
+        return isGiven(node.path(name)) ? node.path(name) : MissingNode.getInstance();
+    }
+
+    /** The path of a member in the file. */
+    public String path(String name) {
+        return path.isEmpty() ? name : path + "." + name;
+    }
+
+    /** The exception for a wrong member. */
+    public QueryException invalid(String name, String why) {
+        return QueryException.badData(path(name) + ": " + why);
+    }
+
+    public Optional<String> text(String name) {
+        return Optional.of(value(name)).filter(Section::isGiven).map(one -> scalar(name, one));
+    }
+
+    private String scalar(String name, JsonNode value) {
+        if (value.isContainerNode()) {
+            throw invalid(name, "it has to be a text");
+        }
+        return value.asText("");
+    }
+
+    /** A boolean in the spellings of YAML 1.1. */
+    public boolean flag(String name, boolean usual) {
+        return switch (text(name).orElse("" + usual).toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on", "y" -> true;
+            case "false", "no", "off", "n" -> false;
+            default -> throw invalid(name, "it has to be true or false");
+        };
+    }
+
+    /** A whole number that is not negative. */
+    public Optional<Long> number(String name) {
+        Optional<String> text = text(name).map(digits -> digits.replace("_", ""));
+        if (text.isPresent() && !text.get().matches("\\d{1,18}")) {
+            throw invalid(name, "it has to be a whole number from 0");
+        }
+        return text.map(Long::valueOf);
+    }
+
+    /** A duration such as {@code 1m30s}, in milliseconds. */
+    public Optional<Long> duration(String name) {
+        Optional<String> text = text(name);
+        try {
+            return text.map(Durations::millis);
+        } catch (QueryException malformed) {
+            throw invalid(name, malformed.getMessage());
+        }
+    }
+
+    /** An object; an empty one if the member is missing. */
+    public Section section(String name) {
+        return new Section(value(name), path(name), notes);
+    }
+
+    /** A list of objects. */
+    public List<Section> sections(String name) {
+        return list(name, (place, item) -> new Section(item, path(place), notes));
+    }
+
+    /** A list of texts. */
+    public List<String> texts(String name) {
+        return list(name, this::scalar);
+    }
+
+    private <T> List<T> list(String name, BiFunction<String, JsonNode, T> item) {
+        JsonNode value = value(name);
+        if (isGiven(value) && !value.isArray()) {
+            throw invalid(name, "it has to be a list");
+        }
+        List<T> items = new ArrayList<>();
+        value.forEach(one -> items.add(item.apply(name + "[" + items.size() + "]", one)));
+        return items;
+    }
+
+    /** An object of texts, such as labels. */
+    public Map<String, String> textsByName(String name) {
+        Section object = section(name);
+        Map<String, String> texts = new LinkedHashMap<>();
+        object.names().forEach(key -> texts.put(key, object.text(key).orElse("")));
+        return texts;
+    }
+
+    /** Notes that a member names a file of the node, and checks that its path is absolute. */
+    public String file(String name, String file) {
+        if (!file.startsWith("/") || file.indexOf('\0') >= 0) {
+            throw invalid(name, "it has to be an absolute path on the node");
+        }
+        note(notes.files(), path(name));
+        return file;
+    }
+
+    /** Notes a member that is harmless to leave out, and what takes its place. */
+    public void warn(String name, String instead) {
+        read.add(name);
+        note(notes.warnings(), path(name) + ": " + instead);
+    }
+
+    /** Notes a member without which the result would differ, and what to do instead. */
+    public void unsupported(String name, String instead) {
+        read.add(name);
+        note(notes.unsupported(), path(name) + ": " + instead);
+    }
+
+    private static void note(List<String> all, String one) {
+        if (all.size() <= NOTES_MAX) {
+            all.add(all.size() == NOTES_MAX ? "and more" : one);
+        }
+    }
+
+    /** Notes each member that was not read as unsupported. */
+    public void end() {
+        names().stream()
+                .filter(name -> !read.contains(name))
+                .forEach(name -> unsupported(name, "there is no such field"));
+    }
+
+    /** The warnings of the whole file. */
+    public List<String> warnings() {
+        return List.copyOf(notes.warnings());
+    }
+
+    /** The unsupported members of the whole file. */
+    public List<String> unsupportedMembers() {
+        return List.copyOf(notes.unsupported());
+    }
+
+    /** Throws if the file has unsupported members, and names them all. */
+    public void refuseUnsupported() {
+        if (!notes.unsupported().isEmpty()) {
+            throw QueryException.badData(String.join("; ", notes.unsupported()));
+        }
+    }
+
+    /** The paths of the members that name files of the node, which only tenant 0 may do. */
+    public List<String> fileMembers() {
+        return List.copyOf(notes.files());
+    }
+}
