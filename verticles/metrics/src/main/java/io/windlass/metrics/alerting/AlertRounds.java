@@ -168,10 +168,11 @@ public final class AlertRounds {
     /** The tenant's board, reloaded if the log has changed. */
     private AlertState board(int tenant) {
         AlertState known = boards.get(tenant);
-        if (known != null && entries.isNewest(tenant, known.version())) {
+        Entries.Snapshot newest = entries.load(tenant);
+        if (known != null && known.version() == newest.version()) {
             return known;
         }
-        AlertState read = new AlertState(entries.load(tenant));
+        AlertState read = new AlertState(newest);
         boards.put(tenant, read);
         return read;
     }

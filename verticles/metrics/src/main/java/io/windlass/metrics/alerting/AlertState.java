@@ -34,6 +34,9 @@ final class AlertState {
     /** The texts of jobs that scrape targets. */
     final Map<String, String> scrapes;
 
+    /** The texts of the files of notification templates. */
+    final Map<String, String> templates;
+
     private final Map<String, Change> changes = new LinkedHashMap<>();
 
     /** Removed entries make room only once their removal is committed. */
@@ -43,6 +46,7 @@ final class AlertState {
 
     AlertState(Snapshot snapshot) {
         this.version = snapshot.version();
+        this.templates = snapshot.of(Kind.TEMPLATE);
         read(
                         StoredRules.groups(snapshot.of(Kind.RULES)),
                         Kind.RULES,

@@ -10,20 +10,25 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.metrics.alertstore.Alerts;
 import io.windlass.metrics.alertstore.AlertsCommand;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.AlertsQuestion;
 import io.windlass.metrics.alertstore.AlertsRejection;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.alertstore.ReadChanges;
 import io.windlass.metrics.config.AlertingException;
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -38,11 +43,26 @@ public final class Entries {
 
     private final BiConsumer<Plan<Alerts>, Consumer<Reply>> node;
     private final Context context;
+    private final Map<Integer, SoftReference<Snapshot>> known = new ConcurrentHashMap<>();
+    private volatile boolean isFormat3;
 
     /** Entries of a tenant as they were at one version. */
     record Snapshot(long version, Map<Kind, Map<String, String>> texts) {
         Map<String, String> of(Kind kind) {
             return texts.getOrDefault(kind, Map.of());
+        }
+
+        /** A copy with these entries. It shares the maps of the kinds that stay the same. */
+        Snapshot with(AlertsQuestion.Page changed) {
+            Map<Kind, Map<String, String>> copies = new TreeMap<>();
+            for (AlertsQuestion.Shown entry : changed.entries()) {
+                copies.computeIfAbsent(entry.kind(), kind -> new TreeMap<>(of(kind)))
+                        .compute(
+                                entry.name(),
+                                (name, old) -> entry.text().isEmpty() ? null : entry.text());
+            }
+            texts.forEach(copies::putIfAbsent);
+            return new Snapshot(changed.version(), copies);
         }
     }
 
@@ -57,50 +77,69 @@ public final class Entries {
         this.context = context;
     }
 
-    /** Whether nobody has changed the entries of a tenant since a version. */
-    boolean isNewest(int tenant, long version) {
-        return await(submission(tenant, Optional.of(version), List.of())).isPresent();
-    }
-
-    /** The newest entries. Pages are read anew if somebody changes them meanwhile. */
+    /** The newest entries. Only what has changed since the last call is read. */
     Snapshot load(int tenant) {
-        for (int i = 0; i < READS_MAX; i++) {
-            Optional<Snapshot> read = read(tenant);
-            if (read.isPresent()) {
-                return read.get();
-            }
+        Optional<Snapshot> read =
+                Optional.ofNullable(known.get(tenant))
+                        .map(SoftReference::get)
+                        .flatMap(last -> caughtUp(tenant, last));
+        for (int i = 0; read.isEmpty() && i < READS_MAX; i++) {
+            read = read(tenant);
         }
-        throw AlertingException.unavailable("the alerts change too quickly: try again");
+        if (read.isEmpty()) {
+            throw AlertingException.unavailable("the alerts change too quickly: try again");
+        }
+        known.put(tenant, new SoftReference<>(read.get()));
+        return read.get();
     }
 
+    /** Reads all pages, and then what has changed meanwhile. */
     private Optional<Snapshot> read(int tenant) {
-        Map<Kind, Map<String, String>> texts = new TreeMap<>();
+        List<AlertsQuestion.Shown> all = new ArrayList<>();
         AlertsQuestion.Page page = page(tenant, 0);
         long version = page.version();
-        while (page.version() == version && !page.entries().isEmpty()) {
-            int next = 0;
-            for (AlertsQuestion.Shown entry : page.entries()) {
-                texts.computeIfAbsent(entry.kind(), first -> new TreeMap<>())
-                        .put(entry.name(), entry.text());
-                next = Math.max(next, entry.place() + 1);
-            }
-            page = page(tenant, next);
+        while (!page.entries().isEmpty()) {
+            all.addAll(page.entries());
+            page = page(tenant, all.get(all.size() - 1).place() + 1);
         }
-        return page.version() == version
-                ? Optional.of(new Snapshot(version, texts))
-                : Optional.empty();
+        Snapshot read = new Snapshot(0, Map.of()).with(new AlertsQuestion.Page(version, all));
+        return page.version() == version ? Optional.of(read) : caughtUp(tenant, read);
+    }
+
+    private Optional<Snapshot> caughtUp(int tenant, Snapshot last) {
+        List<Optional<AlertsQuestion.Page>> found = new ArrayList<>();
+        // A node of format 2 does not know this lookup; the pages tell any other trouble.
+        Answer answer = answer(query(tenant, new ReadChanges(tenant, last.version()), found));
+        return answer instanceof Answer.Accepted ? found.get(0).map(last::with) : Optional.empty();
     }
 
     private AlertsQuestion.Page page(int tenant, int place) {
         List<AlertsQuestion.Page> found = new ArrayList<>();
+        await(query(tenant, new ReadPage(new AlertsQuestion.ListEntries(tenant, place)), found));
+        return found.get(0);
+    }
+
+    private static <R> Plan<Alerts> query(int tenant, Lookup<Alerts, R> lookup, List<R> found) {
         var inquiry =
-                new Verb.Inquiry<>(
-                        Route.lowest(tenant),
-                        new ReadPage(new AlertsQuestion.ListEntries(tenant, place))
-                                .into(found::add));
-        return await(partitions -> new Plan.Query<>(inquiry, Plan.Done::new))
-                .map(done -> found.get(0))
-                .orElseThrow();
+                new Verb.Inquiry<>(Route.lowest(tenant), lookup.into(one -> found.add(0, one)));
+        return partitions -> new Plan.Query<>(inquiry, Plan.Done::new);
+    }
+
+    /** Whether the cluster writes format 3, so that no older node meets an entry. */
+    boolean isFormat3(int tenant) {
+        if (!isFormat3) {
+            Answer answer = answer(submission(tenant, Optional.empty(), List.of(), true));
+            if (!(answer instanceof Answer.Accepted) && !answer.equals(FormatFeature.TOO_NEW)) {
+                throw AlertingException.of(answer);
+            }
+            isFormat3 = answer instanceof Answer.Accepted;
+        }
+        return isFormat3;
+    }
+
+    /** Changes entries, all or none. Refused while a node of format 2 could meet them. */
+    void changeInFormat3(int tenant, List<Change> changes) {
+        await(submission(tenant, Optional.empty(), changes, true));
     }
 
     /** Changes an entry whatever the version is. */
@@ -140,12 +179,17 @@ public final class Entries {
 
     private static Plan<Alerts> submission(
             int tenant, Optional<Long> version, List<Change> changes) {
+        boolean isNewer = changes.stream().anyMatch(change -> change.kind().needsFormat3());
+        return submission(tenant, version, changes, isNewer);
+    }
+
+    private static Plan<Alerts> submission(
+            int tenant, Optional<Long> version, List<Change> changes, boolean isNewer) {
         Optional<Malformed> invalid =
                 changes.stream().flatMap(change -> change.refusal().stream()).findFirst();
-        var intent =
-                new Verb.Intent<>(
-                        Route.lowest(tenant),
-                        new AlertsCommand.ChangeEntries(tenant, version, List.copyOf(changes)));
+        var plain = new AlertsCommand.ChangeEntries(tenant, version, List.copyOf(changes));
+        AlertsCommand command = isNewer ? new AlertsCommand.ChangeNewerEntries(plain) : plain;
+        var intent = new Verb.Intent<>(Route.lowest(tenant), command);
         return partitions ->
                 invalid.isPresent()
                         ? new Plan.Done<>(invalid.get())
@@ -156,14 +200,18 @@ public final class Entries {
         context.runOnContext(now -> node.accept(plan, reply -> onAnswer.accept(reply.answer())));
     }
 
-    /** The body of a plan's answer; empty if it was based on an old version. */
-    private Optional<Document> await(Plan<Alerts> plan) {
+    private Answer answer(Plan<Alerts> plan) {
         CompletableFuture<Answer> done = new CompletableFuture<>();
         run(plan, done::complete);
         Answer silence =
                 new Unavailable(
                         Unavailable.Reason.OUTCOME_UNKNOWN, "the node does not answer: try again");
-        Answer answer = done.completeOnTimeout(silence, WAIT_SECONDS, TimeUnit.SECONDS).join();
+        return done.completeOnTimeout(silence, WAIT_SECONDS, TimeUnit.SECONDS).join();
+    }
+
+    /** The body of a plan's answer; empty if it was based on an old version. */
+    private Optional<Document> await(Plan<Alerts> plan) {
+        Answer answer = answer(plan);
         if (answer instanceof Answer.Accepted accepted) {
             return Optional.of(accepted.document());
         }

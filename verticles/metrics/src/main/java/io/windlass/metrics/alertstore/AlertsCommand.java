@@ -9,6 +9,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.EnumMap;
@@ -45,6 +46,31 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
         }
     }
 
+    /**
+     * Changes entries that a node of format 2 must not meet. Without changes it only tells whether
+     * the cluster writes format 3.
+     */
+    @Message(value = 0x0902, format = 3)
+    record ChangeNewerEntries(ChangeEntries change) implements AlertsCommand {
+        @Override
+        public boolean isOpening() {
+            return change.isOpening();
+        }
+
+        @Override
+        public boolean isFreeing() {
+            return change.isFreeing();
+        }
+
+        @Override
+        public Outcome<Alerts> decide(Alerts state, Moment moment) {
+            Outcome<Alerts> outcome = change.decide(state, moment);
+            return outcome instanceof Outcome.Logged || change.changes().isEmpty()
+                    ? Outcome.logged(new AlertsEvent.NewerEntriesChanged(this))
+                    : outcome;
+        }
+    }
+
     /** Changes entries, all or none. */
     @Message(value = 0x0901, format = 2)
     record ChangeEntries(
@@ -57,6 +83,17 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
                     Optional<Long> version,
             @Property("The changes, which apply atomically.") List<Change> changes)
             implements AlertsCommand {
+        /** This command as a client may send it. */
+        Read<Command<Alerts>> ofClient() {
+            return changes.stream().anyMatch(change -> change.kind().needsFormat3())
+                    ? new Read.Bad<>(
+                            new Malformed(
+                                    FieldType.INVALID_FIELD,
+                                    "changes",
+                                    "entries of this kind are changed by their own routes"))
+                    : Read.good(this);
+        }
+
         /** Alerts of the rules that exist go on firing when new rules are refused. */
         @Override
         public boolean isOpening() {

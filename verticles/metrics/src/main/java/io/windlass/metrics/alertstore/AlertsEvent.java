@@ -27,6 +27,22 @@ sealed interface AlertsEvent extends RecordEvent<Alerts> {
         }
     }
 
+    /** Entries that a node of format 2 must not meet have other texts. */
+    @Message(value = 0x0982, format = 3)
+    record NewerEntriesChanged(AlertsCommand.ChangeNewerEntries cause) implements AlertsEvent {
+        @Override
+        public void evolve(Alerts state, Moment moment) {
+            if (!cause.change().changes().isEmpty()) {
+                new EntriesChanged(cause.change()).evolve(state, moment);
+            }
+        }
+
+        @Override
+        public Answer answer(Alerts state, Moment moment) {
+            return Answer.done(new Changed(state.version(cause.change().tenant())));
+        }
+    }
+
     /** The answer to a change of entries. */
     record Changed(@Property(value = "The version with the changes.", example = "8") long version)
             implements RecordDocument {}

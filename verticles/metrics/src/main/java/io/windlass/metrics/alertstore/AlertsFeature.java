@@ -67,7 +67,10 @@ public final class AlertsFeature implements Feature<Alerts> {
                                 "/v1/alert-entries/changes",
                                 Endpoint.Scope.OPERATE,
                                 "Changes the stored alerting state; internal")
-                        .submits(AlertsCommand.ChangeEntries.class, AlertsEvent.Changed.class),
+                        .submits(
+                                AlertsCommand.ChangeEntries.class,
+                                AlertsEvent.Changed.class,
+                                (change, request) -> change.ofClient()),
                 RecordEndpoint.get(
                                 1_102,
                                 "/v1/alert-entries/{place}",

@@ -9,7 +9,7 @@ import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /** Questions to committed rows. */
 public sealed interface AlertsQuestion extends Question<Alerts> {
@@ -29,28 +29,31 @@ public sealed interface AlertsQuestion extends Question<Alerts> {
         }
 
         public Page page(Alerts committed) {
-            return page(committed, text -> text);
+            return page(committed, Entry::text);
         }
 
         /** The same question for clients. */
         Question<Alerts> withoutPasswords() {
             return (committed, now) ->
-                    new Finding.Found<>(Answer.done(page(committed, Urls::masked)));
+                    new Finding.Found<>(Answer.done(page(committed, AlertsQuestion::masked)));
         }
 
-        private Page page(Alerts committed, UnaryOperator<String> texts) {
+        private Page page(Alerts committed, Function<Entry, String> texts) {
             List<Shown> entries =
-                    committed.index.page(tenant, place).stream()
+                    committed.index.page(tenant, place, committed.version(tenant)).stream()
                             .map(listed -> shown(listed, texts))
                             .toList();
             return new Page(committed.version(tenant), entries);
         }
     }
 
-    private static Shown shown(EntryIndex.Listed listed, UnaryOperator<String> texts) {
+    private static String masked(Entry entry) {
+        return entry.id().kind().needsFormat3() ? "<secret>" : Urls.masked(entry.text());
+    }
+
+    private static Shown shown(EntryIndex.Listed listed, Function<Entry, String> texts) {
         Entry entry = listed.entry();
-        return new Shown(
-                listed.row(), entry.id().kind(), entry.id().name(), texts.apply(entry.text()));
+        return new Shown(listed.row(), entry.id().kind(), entry.id().name(), texts.apply(entry));
     }
 
     /** The answer to {@link ListEntries}. */

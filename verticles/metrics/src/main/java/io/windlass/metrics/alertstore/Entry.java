@@ -29,7 +29,10 @@ public record Entry(Id id, @Property(value = "", max = Entry.TEXT_CHARS_MAX) Str
         ALERT(6, 10_000),
         GROUP(7, 10_000),
         MESSAGE(8, 10_000),
-        SCRAPE(9, 1_000);
+        SCRAPE(9, 1_000),
+        CONFIG(10, 100),
+        TEMPLATE(11, 1_000),
+        SCRAPE_CONFIG(20, 1_000);
 
         private final int code;
         private final int countMax;
@@ -47,6 +50,11 @@ public record Entry(Id id, @Property(value = "", max = Entry.TEXT_CHARS_MAX) Str
         /** Whether the leader's rounds write entries of this kind. */
         boolean isOfRounds() {
             return this == ALERT || this == GROUP || this == MESSAGE;
+        }
+
+        /** Whether only format 3 has this kind. Clients never read or write such entries. */
+        public boolean needsFormat3() {
+            return code > SCRAPE.code;
         }
 
         int countMax() {

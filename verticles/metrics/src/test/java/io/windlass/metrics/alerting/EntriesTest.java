@@ -1,0 +1,69 @@
+package io.windlass.metrics.alerting;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertx.core.Vertx;
+import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.metrics.alertstore.AlertsCommand.Change;
+import io.windlass.metrics.alertstore.Entry.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class EntriesTest {
+    private final Vertx vertx = Vertx.vertx();
+    private final FakeNode node = new FakeNode();
+    private final Entries entries = node.entries(vertx);
+
+    @AfterEach
+    void close() {
+        vertx.close().await();
+    }
+
+    @Seeds(3)
+    void readersThatFetchOnlyChangesSeeWhatWasWritten(long seed) {
+        Random random = new Random(seed);
+        List<Entries> readers = List.of(entries, node.entries(vertx), node.entries(vertx));
+        List<Map<String, String>> tenants = List.of(new TreeMap<>(), new TreeMap<>());
+        for (int step = 0; step < 100; step++) {
+            int tenant = random.nextInt(2);
+            List<Change> changes = new ArrayList<>();
+            for (int i = random.nextInt(20); i > 0; i--) {
+                String name = "a" + random.nextInt(tenant == 0 ? 300 : 3);
+                String text = random.nextBoolean() ? "" : "t" + random.nextInt(1_000);
+                changes.add(new Change(Kind.ALERT, name, text));
+                tenants.get(tenant).compute(name, (same, old) -> text.isEmpty() ? null : text);
+            }
+            entries.change(tenant, Optional.empty(), changes);
+            int asked = random.nextInt(2);
+            assertEquals(
+                    tenants.get(asked), readers.get(random.nextInt(3)).load(asked).of(Kind.ALERT));
+        }
+    }
+
+    @Test
+    void entriesThatHaveNotChangedAreNotReadAgain() {
+        entries.change(0, new Change(Kind.SILENCE, "s", "{}"));
+        Map<String, String> silences = entries.load(0).of(Kind.SILENCE);
+        entries.change(0, new Change(Kind.ALERT, "a", "{}"));
+
+        assertSame(silences, entries.load(0).of(Kind.SILENCE));
+    }
+
+    @Test
+    void aShorterFileLeavesNoPieceOfTheLongerOne() {
+        for (String text : List.of("x" + "\uD83D\uDE00".repeat(25_000), "short", "")) {
+            entries.changeInFormat3(0, ConfigFiles.changes("file", text));
+
+            String read = ConfigFiles.text(entries.load(0).of(Kind.CONFIG), "file").orElse("");
+            assertTrue(text.equals(read), "a text of " + text.length());
+        }
+    }
+}
