@@ -57,7 +57,16 @@ class ClusterSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {82, 116, 1_104, 2_147, 1_798_347_000_034L, 1_798_348_000_333L})
+    @ValueSource(
+            longs = {
+                82,
+                116,
+                1_104,
+                2_147,
+                1_798_347_000_034L,
+                1_798_348_000_333L,
+                1_798_349_004_798L
+            })
     void aSeedWithMovesThatHasFoundSomethingStaysGreen(long seed) {
         assertEquals(Optional.empty(), PlacedSimulation.run(seed).failure());
     }

@@ -320,6 +320,11 @@ public final class PartitionedWallet {
         oldCatalog = Optional.of(at(1).shared());
     }
 
+    /** The edge knows all striped accounts again. */
+    public void learn() {
+        oldCatalog = Optional.empty();
+    }
+
     Wallets committed(int partition) {
         return new WalletState(at(partition).tables().committed());
     }

@@ -31,6 +31,7 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
                         catalog,
                         id,
                         payers,
+                        Optional.of(transfers.get(0)),
                         intent(
                                 places ->
                                         new GroupTransfer(
@@ -46,6 +47,7 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
                         catalog,
                         id,
                         payers,
+                        group.routedBy(),
                         intent(
                                 places ->
                                         new HoldGroup(
@@ -70,6 +72,7 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
                                                 catalog,
                                                 id,
                                                 request.payers(),
+                                                request.routedBy(),
                                                 new Verb.Intent<>(
                                                         intent.route(),
                                                         new HoldGroup(

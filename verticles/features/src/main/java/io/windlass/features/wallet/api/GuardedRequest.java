@@ -29,16 +29,25 @@ import java.util.function.IntFunction;
  * IdGuard} first, then the request, or else its comparison with the one that has the id.
  *
  * @param payers each once; the outcome is stored under the first one
+ * @param routedBy see {@link IdUse}
  */
 record GuardedRequest(
-        Catalog catalog, CommandId id, List<String> payers, Verb.Intent<Wallets> intent) {
+        Catalog catalog,
+        CommandId id,
+        List<String> payers,
+        Optional<Transfer> routedBy,
+        Verb.Intent<Wallets> intent) {
 
     /** The intent of a transfer, guarded if its payer is striped. */
     static Verb.Intent<Wallets> of(
             Catalog catalog, Transfer transfer, Verb.Intent<Wallets> intent) {
         return catalog.isStriped(transfer.from().name())
                 ? new GuardedRequest(
-                                catalog, transfer.id(), List.of(transfer.from().text()), intent)
+                                catalog,
+                                transfer.id(),
+                                List.of(transfer.from().text()),
+                                Optional.of(transfer),
+                                intent)
                         .guarded()
                 : intent;
     }
@@ -63,7 +72,8 @@ record GuardedRequest(
                         intent.route().deciding().partition(partitions).orElseThrow(),
                         payers.stream()
                                 .map(payer -> IdUse.Payer.of(catalog, tenant, payer, partitions))
-                                .toList());
+                                .toList(),
+                        routedBy);
         Plan.Step<Wallets> execute = new Plan.Execute<>(intent, Plan.Done::new);
         if (use.payers().stream()
                 .allMatch(payer -> !payer.isStriped() && payer.home() == use.partition())) {

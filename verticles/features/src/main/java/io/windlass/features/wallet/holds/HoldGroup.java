@@ -60,6 +60,11 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
         return legs.get(0).transfer(id, tenant).with(note());
     }
 
+    /** The first leg if it is a transfer: stripes move a transfer, and never a hold. */
+    public Optional<Transfer> routedBy() {
+        return legs.get(0).op() == HoldLeg.Op.TRANSFER ? Optional.of(first()) : Optional.empty();
+    }
+
     /** The description and metadata of the group. */
     public Note note() {
         return legs.get(0).note();
@@ -109,11 +114,8 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
         if (id.isInFuture(moment.timeNanos())) {
             return Transfer.inFuture();
         }
-        Optional<Outcome<Wallets>> misrouted =
-                legs.get(0).op() == HoldLeg.Op.TRANSFER
-                        ? state.stripes().misrouted(first(), moment)
-                        : Optional.empty();
-        return misrouted
+        return routedBy()
+                .flatMap(leg -> state.stripes().misrouted(leg, moment))
                 .or(() -> first().recall(state))
                 .orElseGet(
                         () -> claims(state, moment).before(state, () -> decideNew(state, moment)));

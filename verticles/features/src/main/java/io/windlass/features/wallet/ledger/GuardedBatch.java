@@ -6,6 +6,7 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 
 /** The items of a batch whose payers are striped, with an {@link IdGuard} before them. */
@@ -31,7 +32,8 @@ public final class GuardedBatch {
                 new IdUse(
                         transfer.id(),
                         route.partition(partitions).orElseThrow(),
-                        List.of(new IdUse.Payer(transfer.from().name(), home, true))));
+                        List.of(new IdUse.Payer(transfer.from().name(), home, true)),
+                        Optional.of(transfer)));
     }
 
     public boolean isEmpty() {

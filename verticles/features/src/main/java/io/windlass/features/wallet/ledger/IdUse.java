@@ -4,14 +4,16 @@ import io.windlass.base.wire.Id128;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.rule.CommandId;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A request's use of its id, in a group of several partitions.
  *
  * @param partition the index of the partition that decides the request
  * @param payers each once; the outcome is stored under the first one
+ * @param routedBy the transfer whose accounts have chosen the partition, if stripes can change it
  */
-public record IdUse(CommandId id, int partition, List<Payer> payers) {
+public record IdUse(CommandId id, int partition, List<Payer> payers, Optional<Transfer> routedBy) {
     /**
      * An account that the id counts for.
      *

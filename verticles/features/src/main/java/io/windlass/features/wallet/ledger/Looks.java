@@ -1,14 +1,17 @@
 package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.BoundLookup;
-import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** The looks in one partition. Partitions run side by side, so the plan applies the findings. */
 final class Looks {
@@ -35,34 +38,47 @@ final class Looks {
      */
     private record Seen(long rival, boolean isKept, boolean isComplete) {}
 
-    private record FindClaims(List<IdClaim> claims) implements RowLookup<Wallets, List<Seen>> {
+    /** A claim that the edge wants, and the transfer by which it has chosen the partition. */
+    private record Wanted(IdClaim claim, Optional<Transfer> routedBy) {
+        boolean isMisrouted(Wallets state) {
+            return routedBy.isPresent()
+                    && state.stripes().isMisrouted(routedBy.get(), claim.partition());
+        }
+
+        Seen seen(Wallets state) {
+            return new Seen(
+                    claim.rival(state),
+                    claim.isKept(state),
+                    IdClaim.complete(claim.scope()).isKept(state));
+        }
+    }
+
+    /** Refuses an edge that is behind: its claim would bar the same request, rightly routed. */
+    private record FindClaims(List<Wanted> all) implements Lookup<Wallets, List<Seen>> {
         @Override
         public void need(Wallets committed) {
-            for (IdClaim claim : claims) {
-                claim.need(committed);
-                IdClaim.complete(claim.scope()).need(committed);
+            for (Wanted wanted : all) {
+                wanted.claim.need(committed);
+                IdClaim.complete(wanted.claim.scope()).need(committed);
             }
         }
 
         @Override
-        public List<Seen> read(Wallets state, Moment now) {
-            return claims.stream()
-                    .map(
-                            claim ->
-                                    new Seen(
-                                            claim.rival(state),
-                                            claim.isKept(state),
-                                            IdClaim.complete(claim.scope()).isKept(state)))
-                    .toList();
+        public Finding<Wallets> ask(Wallets state, Moment now, Consumer<List<Seen>> found) {
+            return all.stream().anyMatch(wanted -> wanted.isMisrouted(state))
+                    ? new Finding.Found<>(SharedTable.STALE)
+                    : Lookup.done(found, all.stream().map(wanted -> wanted.seen(state)).toList());
         }
     }
 
     BoundLookup<Wallets> question() {
-        return new FindClaims(
-                        looks.stream()
-                                .map(look -> look.watched.use.claim(look.payer.name(), first))
-                                .toList())
+        return new FindClaims(looks.stream().map(this::wanted).toList())
                 .into(found -> findings = found);
+    }
+
+    private Wanted wanted(Look look) {
+        IdUse use = look.watched.use;
+        return new Wanted(use.claim(look.payer.name(), first), use.routedBy());
     }
 
     private void apply(Look look, Seen seen) {

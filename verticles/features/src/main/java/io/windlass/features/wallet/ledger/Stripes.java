@@ -103,16 +103,21 @@ public final class Stripes {
      * transfers.
      */
     public Optional<Outcome<Wallets>> misrouted(Transfer transfer, Moment moment) {
+        return isMisrouted(transfer, moment.partition())
+                ? Optional.of(Outcome.answered(SharedTable.STALE))
+                : Optional.empty();
+    }
+
+    /** Whether the stripes put a transfer in another partition than the one with this number. */
+    boolean isMisrouted(Transfer transfer, int partition) {
         Optional<Stripe> source = find(transfer.from().name());
         if (source.isEmpty()) {
-            return Optional.empty();
+            return false;
         }
         boolean isToStripe = has(transfer.to().name());
         boolean followsOriginal = isToStripe && transfer.note().original().isPresent();
-        int partition = source.get().partitionOf(transfer.tenant(), anchor(transfer, isToStripe));
-        return followsOriginal || partition == moment.partition()
-                ? Optional.empty()
-                : Optional.of(Outcome.answered(SharedTable.STALE));
+        int right = source.get().partitionOf(transfer.tenant(), anchor(transfer, isToStripe));
+        return !followsOriginal && right != partition;
     }
 
     /** A question for accounts in one partition; an edge that asks it of a stripe is behind. */

@@ -82,7 +82,8 @@ final class StripedItems {
                                     new IdUse(
                                             item.id,
                                             item.partition,
-                                            List.of(new IdUse.Payer(payers[i], item.home, true))));
+                                            List.of(new IdUse.Payer(payers[i], item.home, true)),
+                                            Optional.empty()));
                         }
                     }
                     return batch.claim(partitions, first, onRefused);

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** External and system accounts with a stripe in each of four partitions. */
@@ -77,6 +78,32 @@ class StripeTest {
         assertEquals(STALE, wallet.transfer(elsewhere, "bank", "fees", "1.00"));
         assertEquals(STALE, wallet.read("fees", "/balance"));
         assertEquals(STALE, wallet.act("fees", "close"));
+    }
+
+    @Test
+    void aRequestThatAnEdgeHasMisroutedSucceedsWhenItIsRepeated() {
+        wallet.stopLearning();
+        wallet.open("fees", "system");
+        wallet.open("till", "external");
+        List<Supplier<String>> requests = new ArrayList<>();
+        for (int partition = 1; partition <= 4; partition++) {
+            String id = in(partition);
+            Object[] legs = {leg("till", id), leg(in(partition % 4 + 1), "bank")};
+            requests.add(() -> wallet.transfer(id, "bank", "fees", "1.00"));
+            requests.add(() -> wallet.finish("g-" + id, legs));
+        }
+        assertEquals(6, requests.stream().map(Supplier::get).filter(STALE::equals).count());
+
+        wallet.learn();
+
+        requests.forEach(request -> has(request.get(), "DONE"));
+        wallet.stands("fees", "4.00", "0.00", "0.00");
+        wallet.stands("till", "-4.00", "0.00", "0.00");
+        wallet.checkRest();
+    }
+
+    private static Map<String, Object> leg(String from, String to) {
+        return Map.of("from_account", from, "to_account", to, "amount", "1.00", "currency", "USD");
     }
 
     @Test
