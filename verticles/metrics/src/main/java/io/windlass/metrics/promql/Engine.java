@@ -113,6 +113,7 @@ public final class Engine {
         List<Series> series = new ArrayList<>();
         evaluator.points(
                 range,
+                RollupFill.Shape.NONE,
                 points -> {
                     Labels labels =
                             points.unnamed() ? points.labels().withoutMetric() : points.labels();

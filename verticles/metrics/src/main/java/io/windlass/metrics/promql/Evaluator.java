@@ -243,9 +243,9 @@ final class Evaluator {
     }
 
     /** Reads the samples that lie in the range of any step, series by series. */
-    void points(Expression range, Selection.Reader<RangeSamples> reader) {
+    void points(Expression range, RollupFill.Shape shape, Selection.Reader<RangeSamples> reader) {
         if (range instanceof Expression.Range selected) {
-            selection.samples(selected, seen(range), reader);
+            selection.samples(selected, seen(range), shape, reader);
             return;
         }
         Expression.Subquery subquery = (Expression.Subquery) range;

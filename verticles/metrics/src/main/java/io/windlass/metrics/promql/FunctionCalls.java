@@ -237,11 +237,13 @@ final class FunctionCalls {
         Grid seen = evaluator.seen(range);
         long millis = Evaluator.millis(range);
         List<Column> results = new ArrayList<>();
+        RollupFill.Shape shape = RollupFill.Shape.of(name);
         evaluator.points(
                 range,
+                shape,
                 points -> {
                     double[] values = new double[grid.count()];
-                    Window window = new Window(points);
+                    Window window = new Window(points, shape.isRate());
                     boolean hasHistograms = NativeHistograms.isAny(points.values());
                     for (int i = 0; i < values.length; i++) {
                         window.move(seen.time(i) - millis, seen.time(i), grid.time(i));
@@ -297,6 +299,7 @@ final class FunctionCalls {
         double[] values = evaluator.constant(1);
         evaluator.points(
                 range,
+                RollupFill.Shape.STEP,
                 points -> {
                     context.budget().checkTime();
                     Window window = new Window(points);

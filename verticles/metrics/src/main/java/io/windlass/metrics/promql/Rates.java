@@ -49,6 +49,10 @@ final class Rates {
     static double extension(Window window, boolean counter, double first, double change) {
         int last = window.size() - 1;
         double sampled = (window.time(last) - window.time(0)) / 1000.0;
+        if (window.isWidened()) {
+            long start = Math.max(window.start(), window.time(0));
+            return (Math.min(window.end(), window.time(last)) - start) / 1000.0 / sampled;
+        }
         double gap = sampled / last;
         double toStart = (window.time(0) - window.start()) / 1000.0;
         double toEnd = (window.end() - window.time(last)) / 1000.0;

@@ -13,7 +13,8 @@ public interface SampleSource {
     /**
      * Passes the series that pass all matchers to {@code reader}, one at a time, with their samples
      * of a range of time, both ends included. Series without a sample in the range may be left out.
-     * They may come in any order, and no two have the same labels.
+     * They may come in any order, and no two have the same labels. Rollups may bring a sample on
+     * either side of the range.
      *
      * @param budget counts the samples of each series while they are loaded
      * @throws QueryException if the budget is used up

@@ -35,6 +35,7 @@ final class Selection {
                 selector,
                 Context.LOOKBACK_MILLIS,
                 seen,
+                RollupFill.Shape.VALUES,
                 series -> {
                     Column column =
                             new Column(
@@ -66,11 +67,16 @@ final class Selection {
     }
 
     /** Reads the samples of each series that lie in the range of any time. */
-    void samples(Expression.Range range, Grid seen, Reader<RangeSamples> reader) {
+    void samples(
+            Expression.Range range,
+            Grid seen,
+            RollupFill.Shape shape,
+            Reader<RangeSamples> reader) {
         select(
                 range.selector(),
                 range.millis(),
                 seen,
+                shape,
                 series -> {
                     RangeSamples samples = RangeSamples.of(series);
                     return samples.times().length > 0 ? reader.read(samples) : samples.values();
@@ -78,7 +84,11 @@ final class Selection {
     }
 
     private void select(
-            Expression.Selector selector, long millis, Grid seen, Reader<Series> reader) {
+            Expression.Selector selector,
+            long millis,
+            Grid seen,
+            RollupFill.Shape shape,
+            Reader<Series> reader) {
         NativeHistograms histograms = context.histograms();
         read(
                 selector,
@@ -86,7 +96,13 @@ final class Selection {
                 seen,
                 series -> {
                     int first = histograms.count();
-                    histograms.keepOnly(first, reader.read(histograms.taken(series)));
+                    Series read = histograms.taken(series);
+                    if (read.totals().isPresent()) {
+                        RollupFill fill = new RollupFill(read, shape, millis, seen);
+                        context.remarks().warn(fill.warning(), selector.start());
+                        read = fill.filled(context.budget());
+                    }
+                    histograms.keepOnly(first, reader.read(read));
                 });
     }
 

@@ -50,15 +50,13 @@ public final class Series {
         this.histograms = histograms;
     }
 
-    /**
-     * Returns a copy whose samples are rollups.
-     *
-     * @param counts the number of raw samples behind each; may be fractional
-     * @param sums the sum of the raw samples behind each
-     */
-    public Series with(double[] counts, double[] sums) {
-        Totals all = new Totals(counts, sums);
-        return new Series(labels, times, values, Optional.of(all), histograms);
+    /** Returns a copy whose samples are rollups. */
+    public Series with(Totals all) {
+        return with(times, values, all);
+    }
+
+    Series with(long[] nextTimes, double[] nextValues, Totals all) {
+        return new Series(labels, nextTimes, nextValues, Optional.of(all), histograms);
     }
 
     /**
@@ -94,7 +92,8 @@ public final class Series {
         return isThere ? Optional.of(histograms.get(place(value))) : Optional.empty();
     }
 
-    Optional<Totals> totals() {
+    /** The totals of rollups; empty if all samples are raw. */
+    public Optional<Totals> totals() {
         return totals;
     }
 

@@ -6,6 +6,9 @@ import java.util.Arrays;
 final class Window {
 
     private final RangeSamples points;
+    private final boolean widens;
+    private int askedFrom;
+    private int askedTo;
     private int from;
     private int to;
     private long startMillis;
@@ -13,7 +16,13 @@ final class Window {
     private long nowMillis;
 
     Window(RangeSamples points) {
+        this(points, false);
+    }
+
+    /** A window that, for a rate, reaches out to the samples of a rollup around a short range. */
+    Window(RangeSamples points, boolean isRate) {
         this.points = points;
+        this.widens = isRate && points.totals().isPresent();
     }
 
     /**
@@ -26,12 +35,29 @@ final class Window {
         this.endMillis = end;
         this.nowMillis = now;
         long[] times = points.times();
-        while (to < times.length && times[to] <= end) {
-            to++;
+        while (askedTo < times.length && times[askedTo] <= end) {
+            askedTo++;
         }
-        while (from < to && times[from] <= start) {
-            from++;
+        while (askedFrom < askedTo && times[askedFrom] <= start) {
+            askedFrom++;
         }
+        from = askedFrom;
+        to = askedTo;
+        if (widens && (size() < 2 || NativeHistograms.is(last()))) {
+            from -= isLinked(from) ? 1 : 0;
+            to += isLinked(to) ? 1 : 0;
+        }
+    }
+
+    private boolean isLinked(int index) {
+        return index > 0
+                && index < points.times().length
+                && points.totals().orElseThrow().links()[index] != Totals.Link.NONE;
+    }
+
+    /** Whether it has samples outside its range. */
+    boolean isWidened() {
+        return from != askedFrom || to != askedTo;
     }
 
     int size() {

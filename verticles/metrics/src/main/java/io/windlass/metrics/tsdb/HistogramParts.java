@@ -4,6 +4,7 @@ import io.windlass.metrics.promql.BucketCounts;
 import io.windlass.metrics.promql.Histogram;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.Totals;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -30,6 +31,10 @@ final class HistogramParts {
 
     static boolean isPart(Labels labels) {
         return !labels.get(LABEL).isEmpty();
+    }
+
+    static boolean isCount(Labels labels) {
+        return labels.get(LABEL).equals(COUNT);
     }
 
     static Labels part(Labels whole, String name) {
@@ -153,7 +158,28 @@ final class HistogramParts {
                 }
             }
             double[] all = Arrays.copyOf(values, size);
-            return new Series(labels, Arrays.copyOf(times, size), all).with(all, histograms);
+            Series joined =
+                    new Series(labels, Arrays.copyOf(times, size), all).with(all, histograms);
+            return counts.totals().map(own -> joined.with(totals(joined, own))).orElse(joined);
+        }
+
+        /** The totals of the counts, with each number between them standing for itself. */
+        private Totals totals(Series joined, Totals own) {
+            double[] all = new double[joined.size()];
+            double[] sums = new double[joined.size()];
+            Totals.Link[] links = new Totals.Link[joined.size()];
+            int at = 0;
+            for (int i = 0; i < all.length; i++) {
+                while (at < counts.size() && counts.time(at) < joined.time(i)) {
+                    at++;
+                }
+                boolean isHistogram = joined.histogram(i).isPresent();
+                boolean isLinked = isHistogram && i > 0 && joined.histogram(i - 1).isPresent();
+                all[i] = isHistogram ? own.counts()[at] : 1;
+                sums[i] = joined.value(i);
+                links[i] = isLinked ? own.links()[at] : Totals.Link.NONE;
+            }
+            return new Totals(all, sums, links, own.resolutionMillis());
         }
 
         private Histogram histogram(long time, double count) {

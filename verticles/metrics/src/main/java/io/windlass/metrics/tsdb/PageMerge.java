@@ -9,14 +9,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Takes from one {@link StorePage} the samples that a store lacks. In a day with rollups it takes
- * whole intervals in which a series has nothing, so no sample counts twice.
+ * Takes from one {@link StorePage} the samples that a store lacks, and the rollups of the intervals
+ * to which they add something.
  */
 final class PageMerge {
     private final StoreReader reader;
     private final SeriesCatalog catalog;
     private final SampleBatch raw;
     private final Map<Labels, SampleList> rollups = new HashMap<>();
+
+    private boolean isRollup;
 
     /** Prepares to put raw samples into {@code raw}, and to give rollups to the head. */
     PageMerge(StoreReader reader, SeriesCatalog catalog, SampleBatch raw) {
@@ -29,7 +31,8 @@ final class PageMerge {
     void merge(Source page, StoreHead head) throws IOException {
         long day = page.u64();
         Resolution sent = Resolution.of(page.text()).orElseThrow();
-        long interval = Math.max(1, Math.max(sent.millis(), reader.resolution(day).millis()));
+        long interval = Math.max(sent.millis(), reader.resolution(day).millis());
+        isRollup = sent != Resolution.RAW;
         while (page.remaining() > 0) {
             byte[] key = page.raw(page.u32());
             SampleList theirs = new SampleList(0);
@@ -39,7 +42,10 @@ final class PageMerge {
                             Long.MAX_VALUE,
                             new SampleBudget(Long.MAX_VALUE),
                             theirs);
-            merge(new SeriesKey(key, 0, key.length).labels(), theirs, interval);
+            merge(
+                    new SeriesKey(key, 0, key.length).labels(),
+                    theirs,
+                    interval == 0 ? Resolution.MINUTE.millis() : interval);
         }
         if (!rollups.isEmpty()) {
             head.adopt(day, sent, rollups);
@@ -53,19 +59,26 @@ final class PageMerge {
         SampleList ours = reader.stored(series, from, to, 0, new SampleBudget(Long.MAX_VALUE));
         raw.series(labels);
         int at = 0;
-        for (int i = 0; i < theirs.size(); i++) {
-            long start = Math.floorDiv(theirs.time(i), interval) * interval;
-            while (at < ours.size() && ours.time(at) < start) {
-                at++;
-            }
-            if (at < ours.size() && ours.time(at) < start + interval) {
+        SampleList both = new SampleList(0);
+        for (int next = 0; next < theirs.size(); ) {
+            RollupInterval sent = RollupInterval.at(theirs, next, interval);
+            long start = RollupInterval.start(theirs.time(next), interval);
+            at = RollupInterval.before(ours, at, start).to();
+            RollupInterval own = RollupInterval.before(ours, at, start + interval);
+            next = sent.to();
+            if (sent.hasHidden() || (isRollup && own.size() == 0 && Downsampling.isWhole(sent))) {
+                both.clear();
+                RollupMerge.join(own, sent, both);
+                if (own.size() == 0
+                        || new RollupInterval(both, 0, both.size()).count() > own.count()) {
+                    sent.copyTo(rollups.computeIfAbsent(labels, first -> new SampleList(0)));
+                }
                 continue;
             }
-            if (theirs.hasTotals()) {
-                rollups.computeIfAbsent(labels, first -> new SampleList(0))
-                        .add(theirs.time(i), theirs.value(i), theirs.count(i), theirs.sum(i));
-            } else {
-                raw.add(theirs.time(i), theirs.value(i));
+            for (int i = sent.from(); i < sent.to(); i++) {
+                if (!own.covers(theirs.time(i))) {
+                    raw.add(theirs.time(i), theirs.value(i));
+                }
             }
         }
     }

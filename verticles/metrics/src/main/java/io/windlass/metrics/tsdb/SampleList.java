@@ -80,6 +80,15 @@ final class SampleList {
         total(size - 1, count, sum);
     }
 
+    /** Adds a sample of another list. Totals begin with the first that stands for others. */
+    void add(SampleList other, int index) {
+        if (other.count(index) == (Series.isStale(other.values[index]) ? 0 : 1)) {
+            add(other.times[index], other.values[index]);
+        } else {
+            add(other.times[index], other.values[index], other.counts[index], other.sums[index]);
+        }
+    }
+
     /** Sets the rollup count and sum of a sample. */
     void total(int index, double count, double sum) {
         giveTotals();
@@ -173,33 +182,9 @@ final class SampleList {
         size = sorted.size;
     }
 
-    /**
-     * Spreads the count and sum of each rollup over its samples, so that a range that covers a part
-     * of the interval gets its share.
-     */
-    void share() {
-        int first = 0;
-        int sharers = 0;
-        for (int i = 0; hasTotals && i < size; i++) {
-            sharers += Series.isStale(values[i]) ? 0 : 1;
-            if (counts[i] > 0 && sharers > 0) {
-                double count = counts[i] / sharers;
-                double sum = sums[i] / sharers;
-                for (int j = first; j <= i; j++) {
-                    boolean isEnd = Series.isStale(values[j]);
-                    total(j, isEnd ? 0 : count, isEnd ? 0 : sum);
-                }
-                first = i + 1;
-                sharers = 0;
-            }
-        }
-    }
-
+    /** The samples as a series, without totals. */
     Series toSeries(Labels labels) {
-        Series series = new Series(labels, Arrays.copyOf(times, size), Arrays.copyOf(values, size));
-        return hasTotals
-                ? series.with(Arrays.copyOf(counts, size), Arrays.copyOf(sums, size))
-                : series;
+        return new Series(labels, Arrays.copyOf(times, size), Arrays.copyOf(values, size));
     }
 
     private boolean isOrdered() {

@@ -7,15 +7,16 @@ import java.util.Optional;
 
 /** Reads the samples of series within a range of time. Used by one thread at a time. */
 final class SampleReading {
-    /** The samples around a time that {@link GapFilling} needs. */
-    private static final long AROUND_MILLIS = 2 * Resolution.HOUR.millis();
+    /** Covers the intervals around a time, which {@link RollupLinks} needs whole. */
+    private static final long AROUND_MILLIS = 3 * Resolution.HOUR.millis();
 
     private final List<SampleBlock> source;
     private final List<SampleBlock> blocks;
     private final long fromMillis;
     private final long toMillis;
+    private final long margin;
     private final SampleBudget budget;
-    private final Optional<GapFilling> filling;
+    private final RollupMerge rollups;
     private final SampleList samples = new SampleList(0);
 
     /**
@@ -23,37 +24,27 @@ final class SampleReading {
      *
      * @param all the blocks of the store, in the order in which their samples came
      * @param budget counts samples before they are loaded
-     * @param isFilled whether the time between samples that {@link Downsampling} has left is filled
+     * @param hasTotals whether rollups come with their totals, or as plain samples
      */
     SampleReading(
             List<SampleBlock> all,
             long fromMillis,
             long toMillis,
             SampleBudget budget,
-            boolean isFilled) {
-        long end =
-                all.stream()
-                        .map(SampleBlock::name)
-                        .filter(name -> name.resolution() == Resolution.HOUR)
-                        .mapToLong(name -> (name.day() + 1) * BlockName.DAY_MILLIS)
-                        .max()
-                        .orElse(Long.MIN_VALUE);
-        boolean isThin = isFilled && fromMillis < end;
-        long margin = isThin ? AROUND_MILLIS : 0;
-        this.fromMillis = Math.max(fromMillis, Long.MIN_VALUE + margin);
-        this.toMillis = Math.min(toMillis, Long.MAX_VALUE - margin);
+            boolean hasTotals) {
+        this.fromMillis = Math.max(fromMillis, Long.MIN_VALUE / 2);
+        this.toMillis = Math.min(toMillis, Long.MAX_VALUE / 2);
         this.source = all;
         this.budget = budget;
-        this.filling = isThin ? Optional.of(new GapFilling(end, budget)) : Optional.empty();
-        this.blocks =
-                all.stream()
-                        .filter(
-                                block ->
-                                        block.name()
-                                                .touches(
-                                                        this.fromMillis - margin,
-                                                        this.toMillis + margin))
-                        .toList();
+        this.margin = hasTotals && new RollupMerge(touched(0)).hasRollups() ? AROUND_MILLIS : 0;
+        this.blocks = touched(margin);
+        this.rollups = new RollupMerge(blocks);
+    }
+
+    private List<SampleBlock> touched(long around) {
+        return source.stream()
+                .filter(block -> block.name().touches(fromMillis - around, toMillis + around))
+                .toList();
     }
 
     /** Whether this reads {@code current}, the very list that it was prepared for. */
@@ -64,30 +55,35 @@ final class SampleReading {
 
     /** Cursors over the samples in memory that {@link #read} needs. Called under the lock. */
     List<ChunkCursor> view(StoredSeries series) {
-        long margin = filling.isPresent() ? AROUND_MILLIS : 0;
         return series.view(fromMillis - margin, toMillis + margin);
     }
 
     /** The samples of a series; empty if it has none. */
     Optional<Series> read(StoredSeries series, List<ChunkCursor> head) {
-        long margin = filling.isPresent() ? AROUND_MILLIS : 0;
+        if (margin > 0) {
+            SampleList all =
+                    rollups.read(
+                            series.id,
+                            blocks,
+                            head,
+                            fromMillis - margin,
+                            toMillis + margin,
+                            budget);
+            // The count of a native histogram decides which samples of the other parts are used.
+            long around = series.isPart && !HistogramParts.isCount(series.labels) ? margin : 0;
+            return new RollupLinks(all, rollups)
+                    .within(series.labels, fromMillis - around, toMillis + around);
+        }
         samples.clear();
         for (SampleBlock block : blocks) {
-            block.chunks(series.id)
-                    .readAll(fromMillis - margin, toMillis + margin, budget, samples);
+            block.chunks(series.id).readAll(fromMillis, toMillis, budget, samples);
         }
         for (ChunkCursor chunks : head) {
-            chunks.readAll(fromMillis - margin, toMillis + margin, budget, samples);
+            chunks.readAll(fromMillis, toMillis, budget, samples);
         }
         samples.order();
-        SampleList all = samples;
-        if (filling.isPresent() && !series.isPart) {
-            all = filling.get().of(samples, Downsampling.isCounter(series.labels));
-        }
-        all.share();
-        if (filling.isPresent()) {
-            all.keepWithin(0, fromMillis, toMillis);
-        }
-        return all.size() == 0 ? Optional.empty() : Optional.of(all.toSeries(series.labels));
+        return samples.size() == 0
+                ? Optional.empty()
+                : Optional.of(samples.toSeries(series.labels));
     }
 }

@@ -54,7 +54,7 @@ final class SelectedSeries implements Closeable {
             places = Arrays.copyOf(places, 2 * placeCount + 8);
         }
         places[placeCount++] = candidate.place();
-        mayHaveParts |= candidate.kind() == Downsampling.Kind.PART;
+        mayHaveParts |= candidate.kind() != Downsampling.Kind.OTHER;
     }
 
     /** Opens the file that the candidates lie in. Called under the lock of the store. */

@@ -296,7 +296,7 @@ final class SeriesCatalog implements Closeable {
     IntFunction<Downsampling.Kind> kinds() {
         Map<Downsampling.Kind, BitSet> ids =
                 Map.of(
-                        Downsampling.Kind.COUNTER,
+                        Downsampling.Kind.COUNT,
                         new BitSet(),
                         Downsampling.Kind.PART,
                         new BitSet(),
@@ -308,8 +308,8 @@ final class SeriesCatalog implements Closeable {
             retired.forEach(ended -> ids.get(ended.kind()).set(ended.id()));
         }
         return id ->
-                ids.get(Downsampling.Kind.COUNTER).get(id)
-                        ? Downsampling.Kind.COUNTER
+                ids.get(Downsampling.Kind.COUNT).get(id)
+                        ? Downsampling.Kind.COUNT
                         : ids.get(Downsampling.Kind.PART).get(id)
                                 ? Downsampling.Kind.PART
                                 : Downsampling.Kind.OTHER;

@@ -42,8 +42,8 @@ final class StoreReader {
         private final Function<List<SampleBlock>, SampleReading> readings;
         private SampleReading reading;
 
-        Scan(long fromMillis, long toMillis, SampleBudget budget, boolean isFilled) {
-            this.readings = all -> new SampleReading(all, fromMillis, toMillis, budget, isFilled);
+        Scan(long fromMillis, long toMillis, SampleBudget budget, boolean hasTotals) {
+            this.readings = all -> new SampleReading(all, fromMillis, toMillis, budget, hasTotals);
             this.reading = readings.apply(blocks.all());
         }
 
@@ -215,7 +215,6 @@ final class StoreReader {
             long toMillis,
             long sinceMillis,
             SampleBudget budget) {
-        SampleList samples = new SampleList(0);
         return blocks.reading(
                 () -> {
                     List<SampleBlock> files;
@@ -224,15 +223,16 @@ final class StoreReader {
                         files = blocks.all();
                         head = series.view(fromMillis, toMillis);
                     }
-                    for (SampleBlock block : files) {
-                        if (block.writtenMillis() >= sinceMillis
-                                && block.name().touches(fromMillis, toMillis)) {
-                            block.chunks(series.id).readAll(fromMillis, toMillis, budget, samples);
-                        }
-                    }
-                    head.forEach(chunks -> chunks.readAll(fromMillis, toMillis, budget, samples));
-                    samples.order();
-                    return samples;
+                    List<SampleBlock> touched =
+                            files.stream()
+                                    .filter(block -> block.name().touches(fromMillis, toMillis))
+                                    .toList();
+                    List<SampleBlock> fresh =
+                            touched.stream()
+                                    .filter(block -> block.writtenMillis() >= sinceMillis)
+                                    .toList();
+                    return new RollupMerge(touched)
+                            .read(series.id, fresh, head, fromMillis, toMillis, budget);
                 });
     }
 

@@ -32,7 +32,7 @@ class HistogramPartsTest {
     private static Histogram after(int minute) {
         int count = minute % 1_000;
         int[] indexes = {0, 1, 2};
-        double[] counts = {count / 3 + 1, count / 3 + count % 3 + 1, count / 3 + 1};
+        double[] counts = {count / 3 + 1, (count + 1) / 3 + 1, (count + 2) / 3 + 1};
         return new Histogram(
                 new Histogram.Shape(0, 0.001, List.of()),
                 count + 3,
@@ -59,13 +59,22 @@ class HistogramPartsTest {
             now = END + 40 * DAY;
             store.maintain();
 
-            assertEquals(24, whole(store));
-            SampleBudget budget = new SampleBudget(100_000);
-            String rate = "histogram_count(increase(seconds[20h]))";
-            Series found = new Engine(store).instant(rate, END, budget).series().get(0);
-            // The hour in which it began anew counts in part.
-            assertEquals(1_200, found.value(0), 60);
+            assertEquals(2 * 24 + 2, whole(store));
+            assertEquals(1_202, ask(store, "increase(seconds[20h])", END - 60_000), 1);
+            for (long time = END - 20 * 3_600_000; time < END - 8 * 3_600_000; time += 420_000) {
+                assertEquals(5, ask(store, "increase(seconds[5m])", time), 1e-9);
+                assertEquals(30, ask(store, "increase(seconds[30m])", time), 1e-9);
+                assertEquals((time - END + DAY) / 60_000.0, ask(store, "seconds", time), 60);
+            }
         }
+    }
+
+    private static double ask(SampleStore store, String query, long time) {
+        return new Engine(store)
+                .instant("histogram_count(" + query + ")", time, new SampleBudget(100_000))
+                .series()
+                .get(0)
+                .value(0);
     }
 
     /** The number of samples, each of which has as many observations as its buckets. */

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,16 +141,17 @@ class StoreKeepingTest {
 
     @Test
     void theLeastValueOfAMinuteStaysWhenTheSeriesEndsInIt() {
-        SampleList samples = new SampleList(4);
-        samples.add(1, 5);
-        samples.add(2, 1);
-        samples.add(3, 9);
-        samples.add(4, Double.longBitsToDouble(Series.STALE));
+        SampleList samples = new SampleList(0);
+        for (int i = 0; i < 50; i++) {
+            samples.add(i, i == 20 ? -1 : i * 7 % 10);
+        }
+        samples.add(50, Double.longBitsToDouble(Series.STALE));
 
-        SampleList kept = new Downsampling(60_000).of(samples, Downsampling.Kind.OTHER);
+        SampleList kept = new Downsampling(60_000).of(samples, samples, Downsampling.Kind.OTHER);
 
-        assertEquals(3, kept.size());
-        assertEquals(1, kept.value(0));
+        assertTrue(kept.size() < 30);
+        assertTrue(IntStream.range(0, kept.size()).anyMatch(i -> kept.value(i) == -1));
+        assertTrue(Series.isStale(kept.value(kept.size() - 1)));
     }
 
     @Test
