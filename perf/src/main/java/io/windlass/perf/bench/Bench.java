@@ -27,6 +27,7 @@ import picocli.CommandLine.Command;
             SocketsCommand.class,
             ScoresCommand.class,
             SamplesCommand.class,
+            WeekCommand.class,
             SearchCommand.class,
             PaymentsCommand.class,
             RoomsCommand.class,

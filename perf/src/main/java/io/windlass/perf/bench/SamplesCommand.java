@@ -137,7 +137,7 @@ final class SamplesCommand implements Callable<Integer> {
     }
 
     /** Posts a remote_write body, or gets {@code url} if the body is empty. */
-    private static String fetch(String url, byte[] body) {
+    static String fetch(String url, byte[] body) {
         try {
             URLConnection http = URI.create(url).toURL().openConnection();
             if (body.length > 0) {

@@ -5,10 +5,10 @@ import io.windlass.metrics.remote.Snappy;
 import io.windlass.metrics.tsdb.SampleBatch;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 
 /** The remote_write requests of an agent for some counters. Not thread-safe. */
 public final class SampleWrites {
@@ -26,39 +26,56 @@ public final class SampleWrites {
      */
     private static final int SAMPLE_BYTES = 16;
 
-    private final List<byte[]> labels = new ArrayList<>();
+    private final List<byte[]> labels;
     private final long[] hundredths;
     private final Random random;
 
     /** The series {@code first} to {@code first + count - 1} of a metric, spread over 100 hosts. */
     public SampleWrites(String metric, int first, int count) {
-        this.hundredths = new long[count];
-        this.random = new Random(first);
-        for (int i = first; i < first + count; i++) {
-            labels.add(
-                    SampleBatch.key(
-                            Labels.of(
-                                    Labels.METRIC,
-                                    metric,
-                                    "host",
-                                    "host-" + i % HOSTS,
-                                    "job",
-                                    "node",
-                                    "series",
-                                    "s" + i)));
-        }
+        this(
+                IntStream.range(first, first + count).mapToObj(i -> labels(metric, i)).toList(),
+                first);
+    }
+
+    /** Counters that rise by chance; the same seed gives the same samples. */
+    public SampleWrites(List<Labels> series, long seed) {
+        this.labels = series.stream().map(SampleBatch::key).toList();
+        this.hundredths = new long[series.size()];
+        this.random = new Random(seed);
+    }
+
+    private static Labels labels(String metric, int i) {
+        return Labels.of(
+                Labels.METRIC,
+                metric,
+                "host",
+                "host-" + i % HOSTS,
+                "job",
+                "node",
+                "series",
+                "s" + i);
     }
 
     /** A compressed request with the next sample of each series. */
     public byte[] next(long timeMillis) {
-        int bytesMax = labels.stream().mapToInt(key -> key.length + 2 * SAMPLE_BYTES).sum();
+        return next(timeMillis, 1);
+    }
+
+    /** A compressed request with the next {@code count} samples of each series. */
+    public byte[] next(long firstMillis, int count) {
+        int samplesBytes = count * (2 + SAMPLE_BYTES);
+        int bytesMax =
+                labels.stream().mapToInt(key -> key.length + SAMPLE_BYTES + samplesBytes).sum();
         ByteBuffer out = ByteBuffer.allocate(bytesMax).order(ByteOrder.LITTLE_ENDIAN);
         for (int i = 0; i < labels.size(); i++) {
-            hundredths[i] += random.nextInt(1_500);
-            varint(out.put((byte) FIELD_1), labels.get(i).length + 2 + SAMPLE_BYTES);
-            out.put(labels.get(i)).put((byte) FIELD_2).put((byte) SAMPLE_BYTES);
-            out.put((byte) VALUE).putDouble(hundredths[i] / 100.0);
-            varint(out.put((byte) TIME), timeMillis);
+            varint(out.put((byte) FIELD_1), labels.get(i).length + samplesBytes);
+            out.put(labels.get(i));
+            for (int sample = 0; sample < count; sample++) {
+                hundredths[i] += random.nextInt(1_500);
+                out.put((byte) FIELD_2).put((byte) SAMPLE_BYTES);
+                out.put((byte) VALUE).putDouble(hundredths[i] / 100.0);
+                varint(out.put((byte) TIME), firstMillis + sample * STEP_MILLIS);
+            }
         }
         return Snappy.compress(Arrays.copyOf(out.array(), out.position()));
     }
