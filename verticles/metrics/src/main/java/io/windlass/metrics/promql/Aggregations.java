@@ -2,6 +2,7 @@ package io.windlass.metrics.promql;
 
 import io.windlass.metrics.promql.math.Quantiles;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,15 +58,14 @@ final class Aggregations {
         return results;
     }
 
+    /** Prometheus names the extremes of a parameter that changes from step to step. */
     private void warnOfShares(double[] shares) {
-        for (double share : shares) {
-            if (!Quantiles.isShare(share)) {
-                String message = "quantile value should be between 0 and 1, got ";
-                int position = aggregation.parameter().orElseThrow().start();
-                context.remarks().warn(message + Numbers.plain(share), position);
-                return;
-            }
-        }
+        double least = Arrays.stream(shares).min().orElseThrow();
+        double most = Arrays.stream(shares).max().orElseThrow();
+        context.remarks()
+                .checkQuantiles(
+                        new double[] {Math.max(most, 1), Math.min(least, 0)},
+                        aggregation.parameter().orElseThrow().start());
     }
 
     private static double[] quantiles(List<Column> group, double[] parameters) {
@@ -100,7 +100,9 @@ final class Aggregations {
         List<Column> results = new ArrayList<>();
         for (List<Column> group : groups(columns).values()) {
             context.budget().checkTime();
-            results.addAll(choice.of(group.stream().map(this::comparable).toList()));
+            boolean compares = aggregation.aggregator().ranks();
+            results.addAll(
+                    choice.of(compares ? group.stream().map(this::comparable).toList() : group));
         }
         return results;
     }

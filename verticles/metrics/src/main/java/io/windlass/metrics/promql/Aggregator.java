@@ -47,6 +47,11 @@ enum Aggregator {
         return parameter;
     }
 
+    /** Whether it chooses series by their values. */
+    boolean ranks() {
+        return this == TOPK || this == BOTTOMK;
+    }
+
     boolean experimental() {
         return this == LIMITK || this == LIMIT_RATIO;
     }

@@ -55,7 +55,15 @@ public final class BucketCounts {
     }
 
     BucketCounts map(DoubleUnaryOperator change) {
-        return new BucketCounts(indexes, Arrays.stream(counts).map(change).toArray());
+        int[] at = new int[indexes.length];
+        double[] changed = new double[indexes.length];
+        int size = 0;
+        for (int i = 0; i < indexes.length; i++) {
+            at[size] = indexes[i];
+            changed[size] = change.applyAsDouble(counts[i]);
+            size += changed[size] == 0 ? 0 : 1;
+        }
+        return size == indexes.length ? new BucketCounts(indexes, changed) : of(at, changed, size);
     }
 
     /** Returns {@code this + factor * other}. */

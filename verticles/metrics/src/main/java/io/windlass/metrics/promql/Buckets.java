@@ -1,92 +1,55 @@
 package io.windlass.metrics.promql;
 
 import io.windlass.metrics.promql.math.Quantiles;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * Quantiles and fractions from the buckets of classic histograms: series with a label {@code le}.
+ * Implements {@code histogram_quantile} and {@code histogram_fraction}, which take native
+ * histograms and classic ones: series with a label {@code le}.
  */
 final class Buckets {
-
     private static final String UPPER = "le";
+    private static final String FIXED =
+            "input to histogram_quantile needed to be fixed for monotonicity (see https://"
+                    + "prometheus.io/docs/prometheus/latest/querying/functions/#histogram_quantile)";
 
     /** The relative difference between two bucket counts that is taken as a rounding error. */
     private static final double ROUNDING = 1e-12;
 
     private record Bucket(double upper, Column column) {}
 
-    /** A function of the buckets at one step. */
-    private interface Answer {
-        double of(double[] uppers, double[] counts, int size, int step);
+    /** The series with the same labels but for {@code le}. */
+    private static final class Group {
+        final List<Bucket> buckets = new ArrayList<>();
+        Optional<Column> whole = Optional.empty();
     }
 
-    private final Remarks remarks;
-    private final int position;
+    /** The ascending bounds and the cumulative counts of a classic histogram at one step. */
+    private static final class Classic {
+        final double[] uppers;
+        final double[] counts;
+        int size;
 
-    Buckets(Remarks remarks, int position) {
-        this.remarks = remarks;
-        this.position = position;
-    }
-
-    List<Column> quantile(double[] shares, List<Column> columns) {
-        for (double share : shares) {
-            if (!Quantiles.isShare(share)) {
-                remarks.warn(
-                        "quantile value should be between 0 and 1, got " + Numbers.plain(share),
-                        position);
-                break;
-            }
+        Classic(int capacity) {
+            this.uppers = new double[capacity];
+            this.counts = new double[capacity];
         }
-        return each(
-                columns,
-                (uppers, counts, size, step) -> quantile(shares[step], uppers, counts, size));
-    }
 
-    List<Column> fraction(double[] lower, double[] upper, List<Column> columns) {
-        return each(
-                columns,
-                (uppers, counts, size, step) ->
-                        fraction(lower[step], upper[step], uppers, counts, size));
-    }
-
-    private List<Column> each(List<Column> columns, Answer answer) {
-        Map<Labels, List<Bucket>> histograms = new LinkedHashMap<>();
-        for (Column column : columns) {
-            double upper = Numbers.parse(column.labels().get(UPPER));
-            if (Double.isNaN(upper)) {
-                String message = "bucket label \"le\" is missing or has a malformed value of %s";
-                String value = Labels.quoted(column.labels().get(UPPER));
-                remarks.warn(message.formatted(value), position);
-                continue;
-            }
-            Labels labels = column.labels().keep(n -> !n.equals(UPPER) && !n.equals(Labels.METRIC));
-            histograms
-                    .computeIfAbsent(labels, first -> new ArrayList<>())
-                    .add(new Bucket(upper, column));
-        }
-        List<Column> results = new ArrayList<>();
-        histograms.forEach(
-                (labels, buckets) -> results.add(new Column(labels, answers(buckets, answer))));
-        return results;
-    }
-
-    private double[] answers(List<Bucket> buckets, Answer answer) {
-        buckets.sort(Comparator.comparingDouble(Bucket::upper));
-        int steps = buckets.get(0).column().values().length;
-        double[] results = new double[steps];
-        double[] uppers = new double[buckets.size()];
-        double[] counts = new double[buckets.size()];
-        for (int step = 0; step < steps; step++) {
-            int size = 0;
+        void read(List<Bucket> buckets, int step) {
+            size = 0;
             for (Bucket bucket : buckets) {
-                if (!bucket.column().has(step)) {
+                double count = bucket.column().values()[step];
+                if (!isFloat(count)) {
                     continue;
                 }
-                double count = bucket.column().values()[step];
                 if (size > 0 && uppers[size - 1] == bucket.upper()) {
                     counts[size - 1] += count;
                 } else {
@@ -94,45 +57,210 @@ final class Buckets {
                     counts[size++] = count;
                 }
             }
-            boolean whole = size > 1 && uppers[size - 1] == Double.POSITIVE_INFINITY;
-            if (whole) {
-                raise(counts, size);
+        }
+    }
+
+    /** What had to be raised in the classic histograms of one metric. */
+    private static final class Repairs {
+        double leastUpper = Double.POSITIVE_INFINITY;
+        double mostUpper = Double.NEGATIVE_INFINITY;
+        double difference;
+        long firstMillis = Long.MAX_VALUE;
+        long lastMillis = Long.MIN_VALUE;
+        long samples;
+
+        String text() {
+            return ", from buckets %s to %s, with a max diff of %s, over %s samples from %s to %s"
+                    .formatted(
+                            Numbers.general(leastUpper),
+                            Numbers.general(mostUpper),
+                            Numbers.rough(difference),
+                            samples,
+                            Instant.ofEpochSecond(firstMillis / 1_000),
+                            Instant.ofEpochSecond(lastMillis / 1_000));
+        }
+    }
+
+    /** A function of a histogram of a metric at one step. */
+    private interface Answer<T> {
+        double of(T histogram, String metric, int step);
+    }
+
+    private final Context context;
+    private final Remarks remarks;
+    private final Grid grid;
+    private final int parameterStart;
+    private final int vectorStart;
+    private final Map<String, Repairs> repairs = new HashMap<>();
+
+    Buckets(Context context, Grid grid, List<Expression> arguments) {
+        this.context = context;
+        this.remarks = context.remarks();
+        this.grid = grid;
+        this.parameterStart = arguments.get(0).start();
+        this.vectorStart = arguments.get(arguments.size() - 1).start();
+    }
+
+    List<Column> quantile(double[] shares, List<Column> columns) {
+        remarks.checkQuantiles(shares, parameterStart);
+        return each(
+                columns,
+                (classic, metric, step) -> {
+                    if (Quantiles.isShare(shares[step])) {
+                        raise(classic, metric, step);
+                    }
+                    return quantile(shares[step], classic.uppers, classic.counts, classic.size);
+                },
+                (histogram, metric, step) -> {
+                    double value = HistogramFunctions.quantile(histogram, shares[step]);
+                    if (Quantiles.isShare(shares[step]) && HistogramFunctions.hasNans(histogram)) {
+                        String result = Double.isNaN(value) ? "NaN" : "skewed higher";
+                        informOfNans("quantile", "result is " + result, metric);
+                    }
+                    return value;
+                });
+    }
+
+    List<Column> fraction(double[] lower, double[] upper, List<Column> columns) {
+        return each(
+                columns,
+                (classic, metric, step) -> fraction(lower[step], upper[step], classic),
+                (histogram, metric, step) -> {
+                    if (lower[step] < upper[step] && HistogramFunctions.hasNans(histogram)) {
+                        informOfNans("fraction", "which are excluded from all fractions", metric);
+                    }
+                    return HistogramFunctions.fraction(histogram, lower[step], upper[step]);
+                });
+    }
+
+    private void informOfNans(String function, String consequence, String metric) {
+        remarks.inform(
+                "input to histogram_"
+                        + function
+                        + " has NaN observations, "
+                        + consequence
+                        + Remarks.naming(metric),
+                parameterStart);
+    }
+
+    private static boolean isFloat(double value) {
+        return Column.isPresent(value) && !NativeHistograms.is(value);
+    }
+
+    private Map<Labels, Group> groups(List<Column> columns) {
+        Map<Labels, Group> groups = new LinkedHashMap<>();
+        for (Column column : columns) {
+            Labels labels = column.labels();
+            if (NativeHistograms.isAny(column.values())) {
+                groups.computeIfAbsent(labels, first -> new Group()).whole = Optional.of(column);
             }
-            results[step] =
-                    whole
-                            ? answer.of(uppers, counts, size, step)
-                            : size == 0 ? Column.ABSENT : Double.NaN;
+            double upper = Numbers.parse(labels.get(UPPER));
+            if (!Double.isNaN(upper)) {
+                groups.computeIfAbsent(
+                                labels.keep(name -> !name.equals(UPPER)), first -> new Group())
+                        .buckets
+                        .add(new Bucket(upper, column));
+            } else if (Arrays.stream(column.values()).anyMatch(Buckets::isFloat)) {
+                remarks.warn(
+                        "bucket label \"le\" is missing or has a malformed value of "
+                                + Labels.quoted(labels.get(UPPER))
+                                + Remarks.naming(labels.metric()),
+                        vectorStart);
+            }
+        }
+        return groups;
+    }
+
+    private List<Column> each(
+            List<Column> columns, Answer<Classic> ofClassic, Answer<Histogram> ofNative) {
+        List<Column> results = new ArrayList<>();
+        groups(columns)
+                .forEach(
+                        (labels, group) -> {
+                            context.budget().checkTime();
+                            results.add(
+                                    new Column(
+                                            labels,
+                                            answers(labels.metric(), group, ofClassic, ofNative)));
+                        });
+        results.removeIf(Column::isEmpty);
+        return context.columns().unnamed(results);
+    }
+
+    private double[] answers(
+            String metric, Group group, Answer<Classic> ofClassic, Answer<Histogram> ofNative) {
+        group.buckets.sort(Comparator.comparingDouble(Bucket::upper));
+        double[] results = Column.absent(grid.count());
+        Classic classic = new Classic(group.buckets.size());
+        for (int step = 0; step < results.length; step++) {
+            classic.read(group.buckets, step);
+            double mark =
+                    group.whole.isPresent() ? group.whole.get().values()[step] : Column.ABSENT;
+            if (NativeHistograms.is(mark) && classic.size > 0) {
+                remarks.warn(
+                        "vector contains a mix of classic and native histograms"
+                                + Remarks.naming(metric),
+                        vectorStart);
+            } else if (NativeHistograms.is(mark)) {
+                results[step] = ofNative.of(context.histograms().get(mark), metric, step);
+            } else if (classic.size > 0) {
+                results[step] = ofClassic.of(classic, metric, step);
+            }
         }
         return results;
     }
 
     /**
      * Lifts counts that lie below that of a smaller bucket, which happens while buckets are
-     * written.
+     * written, and levels those that differ by a rounding error.
      */
-    private void raise(double[] counts, int size) {
-        boolean raised = false;
-        for (int i = 1; i < size; i++) {
-            if (counts[i] < counts[i - 1]) {
-                raised |= counts[i - 1] - counts[i] > ROUNDING * counts[i - 1];
+    private void raise(Classic classic, String metric, int step) {
+        if (!isWhole(classic.uppers, classic.size)) {
+            return;
+        }
+        double[] counts = classic.counts;
+        boolean isRaised = false;
+        for (int i = 1; i < classic.size; i++) {
+            double fall = counts[i - 1] - counts[i];
+            if (Math.abs(fall) < ROUNDING * (Math.abs(counts[i - 1]) + Math.abs(counts[i]))) {
                 counts[i] = counts[i - 1];
+            } else if (fall > 0) {
+                counts[i] = counts[i - 1];
+                isRaised = true;
+                Repairs all = repairs(metric);
+                all.leastUpper = Math.min(all.leastUpper, classic.uppers[i]);
+                all.mostUpper = Math.max(all.mostUpper, classic.uppers[i]);
+                all.difference = Math.max(all.difference, fall);
             }
         }
-        if (raised) {
-            remarks.inform(
-                    "input to histogram_quantile needed to be fixed for monotonicity", position);
+        if (isRaised) {
+            Repairs all = repairs(metric);
+            all.firstMillis = Math.min(all.firstMillis, grid.time(step));
+            all.lastMillis = Math.max(all.lastMillis, grid.time(step));
+            all.samples++;
         }
     }
 
+    private Repairs repairs(String metric) {
+        return repairs.computeIfAbsent(
+                metric,
+                first -> {
+                    Repairs all = new Repairs();
+                    remarks.inform(FIXED + Remarks.naming(metric), all::text, vectorStart);
+                    return all;
+                });
+    }
+
+    private static boolean isWhole(double[] uppers, int size) {
+        return uppers[size - 1] == Double.POSITIVE_INFINITY;
+    }
+
     private static double quantile(double share, double[] uppers, double[] counts, int size) {
-        if (Double.isNaN(share)) {
-            return Double.NaN;
-        }
         if (share < 0 || share > 1) {
             return share < 0 ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
         }
         double total = counts[size - 1];
-        if (total == 0) {
+        if (Double.isNaN(share) || size < 2 || !isWhole(uppers, size) || total == 0) {
             return Double.NaN;
         }
         double rank = share * total;
@@ -151,32 +279,34 @@ final class Buckets {
         return start + (uppers[at] - start) * ((rank - below) / (counts[at] - below));
     }
 
-    private static double fraction(
-            double lower, double upper, double[] uppers, double[] counts, int size) {
-        double total = counts[size - 1];
-        if (total == 0 || Double.isNaN(lower) || Double.isNaN(upper)) {
+    private static double fraction(double lower, double upper, Classic classic) {
+        double total = classic.counts[classic.size - 1];
+        if (!isWhole(classic.uppers, classic.size)
+                || total == 0
+                || Double.isNaN(lower)
+                || Double.isNaN(upper)) {
             return Double.NaN;
         }
         if (lower >= upper) {
             return 0;
         }
-        return (rank(upper, uppers, counts, size) - rank(lower, uppers, counts, size)) / total;
+        return (Math.min(total, rank(upper, classic)) - Math.min(total, rank(lower, classic)))
+                / total;
     }
 
     /** The number of observations up to a value, if each bucket is filled evenly. */
-    private static double rank(double value, double[] uppers, double[] counts, int size) {
+    private static double rank(double value, Classic classic) {
+        double[] uppers = classic.uppers;
         int at = 0;
-        while (at < size - 1 && uppers[at] < value) {
+        while (at < classic.size - 1 && uppers[at] < value) {
             at++;
         }
-        double below = at == 0 ? 0 : counts[at - 1];
-        if (uppers[at] == Double.POSITIVE_INFINITY) {
-            return value == Double.POSITIVE_INFINITY ? counts[at] : below;
-        }
-        double start = at == 0 ? Math.min(0, uppers[0]) : uppers[at - 1];
-        if (value <= start) {
-            return below;
-        }
-        return below + (counts[at] - below) * ((value - start) / (uppers[at] - start));
+        double below = at == 0 ? 0 : classic.counts[at - 1];
+        double start = at > 0 ? uppers[at - 1] : uppers[0] > 0 ? 0 : Double.NEGATIVE_INFINITY;
+        double count = classic.counts[at] - below;
+        return below
+                + count
+                        * new HistogramBucket(HistogramBucket.Kind.CUSTOM, start, uppers[at], count)
+                                .partBelow(value);
     }
 }

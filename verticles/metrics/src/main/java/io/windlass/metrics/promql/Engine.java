@@ -1,5 +1,6 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.DurationParser.Scope;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -45,7 +46,7 @@ public final class Engine {
      * @throws QueryException if the query cannot be read or has no result
      */
     public QueryResult instant(String query, long atMillis, SampleBudget budget) {
-        Expression expression = parse(query, budget);
+        Expression expression = parse(query, Scope.INSTANT, budget);
         Grid grid = new Grid(atMillis, 0, 1);
         Remarks remarks = new Remarks(query);
         Evaluator evaluator = evaluator(grid, budget, remarks);
@@ -81,7 +82,8 @@ public final class Engine {
                     "exceeded maximum resolution of 11,000 points per timeseries. Try decreasing"
                             + " the query resolution (?step=XX)");
         }
-        Expression expression = parse(query, budget);
+        Scope scope = new Scope(stepMillis / 1000.0, (toMillis - fromMillis) / 1000.0);
+        Expression expression = parse(query, scope, budget);
         if (expression.type() != Expression.Type.VECTOR
                 && expression.type() != Expression.Type.SCALAR) {
             throw QueryException.badData(
@@ -99,8 +101,9 @@ public final class Engine {
         return answer(QueryResult.Type.MATRIX, series, "", remarks);
     }
 
-    private Expression parse(String query, SampleBudget budget) {
-        return Parser.parse(query, Matchers.limit().andThen(budget::takeBytes), experimental);
+    private Expression parse(String query, Scope scope, SampleBudget budget) {
+        return Parser.parse(
+                query, scope, Matchers.limit().andThen(budget::takeBytes), experimental);
     }
 
     private Evaluator evaluator(Grid grid, SampleBudget budget, Remarks remarks) {

@@ -179,7 +179,7 @@ final class Evaluator {
     private List<Column> operate(
             Expression.Binary operation, List<Column> columns, double[] scalars, boolean first) {
         InfixOperator operator = operation.operator();
-        boolean filters = operator.isComparison() && !operation.bool();
+        boolean filters = operation.filters();
         List<Column> results = new ArrayList<>(columns.size());
         for (Column column : columns) {
             double[] values = column.values().clone();
@@ -189,7 +189,7 @@ final class Evaluator {
                 }
                 double left = first ? scalars[i] : values[i];
                 double right = first ? values[i] : scalars[i];
-                if (NativeHistograms.is(values[i])) {
+                if (NativeHistograms.is(values[i]) || operator.isTrim()) {
                     values[i] = context.histograms().apply(operation, left, right);
                 } else if (!filters) {
                     values[i] = operator.apply(left, right);

@@ -1,5 +1,6 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.DurationParser.Written;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,7 +58,16 @@ sealed interface Expression {
     }
 
     /** The samples of a selector over a range of time. */
-    record Range(Selector selector, long millis, int start) implements Expression {
+    record Range(Selector selector, Written length, int start) implements Expression {
+        /** A range that the query does not spell out. */
+        Range(Selector selector, long millis, int start) {
+            this(selector, new Written(millis, ""), start);
+        }
+
+        long millis() {
+            return length.millis();
+        }
+
         @Override
         public Type type() {
             return Type.MATRIX;
@@ -67,10 +77,18 @@ sealed interface Expression {
     /**
      * The values of an expression over a range of time.
      *
-     * @param stepMillis the resolution, 0 for the default
+     * @param step the resolution, 0 for the default
      */
-    record Subquery(Expression of, long millis, long stepMillis, Timing timing, int start)
+    record Subquery(Expression of, Written length, Written step, Timing timing, int start)
             implements Expression {
+        long millis() {
+            return length.millis();
+        }
+
+        long stepMillis() {
+            return step.millis();
+        }
+
         @Override
         public Type type() {
             return Type.MATRIX;
@@ -92,6 +110,11 @@ sealed interface Expression {
             Matching matching,
             int start)
             implements Expression {
+        /** Whether it passes on samples or parts of them, which keep their metric name. */
+        boolean filters() {
+            return !operator.isArithmetic() && !bool;
+        }
+
         @Override
         public Type type() {
             boolean scalars = left.type() == Type.SCALAR && right.type() == Type.SCALAR;

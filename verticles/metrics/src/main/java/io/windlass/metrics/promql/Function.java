@@ -40,7 +40,7 @@ record Function(
                     Map.entry(
                             "m",
                             "absent_over_time avg_over_time changes count_over_time delta deriv"
-                                    + " idelta increase irate last_over_time max_over_time"
+                                    + " first_over_time idelta increase irate last_over_time max_over_time"
                                     + " min_over_time present_over_time rate resets"
                                     + " stddev_over_time stdvar_over_time sum_over_time"),
                     Map.entry("vs", "clamp_max clamp_min"),
@@ -57,7 +57,7 @@ record Function(
     private static final Map<String, String> EXPERIMENTAL =
             Map.of(
                     "m",
-                    "first_over_time mad_over_time ts_of_first_over_time ts_of_last_over_time"
+                    "mad_over_time ts_of_first_over_time ts_of_last_over_time"
                             + " ts_of_max_over_time ts_of_min_over_time",
                     "mss",
                     "double_exponential_smoothing",

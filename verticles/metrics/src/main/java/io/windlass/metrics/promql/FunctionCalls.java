@@ -1,7 +1,6 @@
 package io.windlass.metrics.promql;
 
 import io.windlass.metrics.promql.math.MathFunctions;
-import io.windlass.metrics.promql.math.Quantiles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +9,8 @@ import java.util.List;
 final class FunctionCalls {
 
     private static final int STEPS_UNTIMED = 64;
+    private static final String UNSORTED =
+            "sort is ineffective for range queries since results are always ordered by labels";
     private static final List<String> COUNTER_ENDINGS =
             List.of("_total", "_sum", "_count", "_bucket");
 
@@ -87,7 +88,7 @@ final class FunctionCalls {
             return List.of(new Column(Labels.EMPTY, evaluator.scalar(arguments.get(0))));
         }
         if (name.startsWith("histogram_") && arguments.size() > 1) {
-            return buckets(name, call, arguments);
+            return buckets(name, arguments);
         }
         if (arguments.isEmpty()) {
             List<Column> time = List.of(new Column(Labels.EMPTY, now()));
@@ -95,6 +96,9 @@ final class FunctionCalls {
         }
         if (name.equals("timestamp") && arguments.get(0) instanceof Expression.Selector selector) {
             return context.columns().unnamed(evaluator.sampleTimes(selector));
+        }
+        if (name.startsWith("sort") && grid.count() > 1) {
+            context.remarks().warn(UNSORTED, call.start());
         }
         List<Column> columns = evaluator.vector(arguments.get(0));
         if (MathFunctions.has(name)) {
@@ -183,10 +187,17 @@ final class FunctionCalls {
         };
     }
 
-    /** Sorts the result of an instant query; a range query is left as it is. */
+    /** Sorts the result of an instant query; a range query only loses its histograms. */
     private List<Column> sorted(List<Column> columns, boolean descending) {
         if (grid.count() > 1) {
-            return columns;
+            return columns.stream()
+                    .map(
+                            one ->
+                                    new Column(
+                                            one.labels(),
+                                            one.unnamed(),
+                                            NativeHistograms.left(one.values())))
+                    .toList();
         }
         Comparator<Double> order = Choice.order(descending);
         return columns.stream()
@@ -195,30 +206,14 @@ final class FunctionCalls {
                 .toList();
     }
 
-    private List<Column> buckets(String name, Expression.Call call, List<Expression> arguments) {
-        Buckets buckets = new Buckets(context.remarks(), call.arguments().get(0).start());
+    private List<Column> buckets(String name, List<Expression> arguments) {
+        Buckets buckets = new Buckets(context, grid, arguments);
         double[] first = evaluator.scalar(arguments.get(0));
-        HistogramFunctions natives = new HistogramFunctions(context);
         if (name.equals("histogram_quantile")) {
-            List<Column> columns = evaluator.vector(arguments.get(1));
-            List<Column> results =
-                    new ArrayList<>(buckets.quantile(first, HistogramFunctions.classic(columns)));
-            results.addAll(
-                    natives.of(
-                            columns, (one, step) -> HistogramFunctions.quantile(one, first[step])));
-            return results;
+            return buckets.quantile(first, evaluator.vector(arguments.get(1)));
         }
         double[] second = evaluator.scalar(arguments.get(1));
-        List<Column> columns = evaluator.vector(arguments.get(2));
-        List<Column> results =
-                new ArrayList<>(
-                        buckets.fraction(first, second, HistogramFunctions.classic(columns)));
-        results.addAll(
-                natives.of(
-                        columns,
-                        (one, step) ->
-                                HistogramFunctions.fraction(one, first[step], second[step])));
-        return results;
+        return buckets.fraction(first, second, evaluator.vector(arguments.get(2)));
     }
 
     private List<Column> overTime(String name, List<Expression> arguments) {
@@ -230,7 +225,7 @@ final class FunctionCalls {
                         : evaluator.scalar(arguments.get(shareFirst ? 0 : 1));
         double[] second = arguments.size() < 3 ? first : evaluator.scalar(arguments.get(2));
         if (shareFirst) {
-            warnOfShares(first, arguments.get(0).start());
+            context.remarks().checkQuantiles(first, arguments.get(0).start());
         }
         RangeFunctions.RangeFunction function = RangeFunctions.named(name);
         MixedRange mixed = new MixedRange(name, context, range.start());
@@ -269,16 +264,6 @@ final class FunctionCalls {
                     return values;
                 });
         return RangeFunctions.keepsName(name) ? results : context.columns().unnamed(results);
-    }
-
-    private void warnOfShares(double[] shares, int position) {
-        for (double share : shares) {
-            if (!Quantiles.isShare(share)) {
-                String message = "quantile value should be between 0 and 1, got ";
-                context.remarks().warn(message + Numbers.plain(share), position);
-                return;
-            }
-        }
     }
 
     private void remarkOnCounter(String function, String metric, int position) {

@@ -1,6 +1,8 @@
 package io.windlass.metrics.promql;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -74,18 +76,28 @@ public record Histogram(
                 zeros * factor,
                 positive.map(one -> one * factor),
                 negative.map(one -> one * factor),
-                isGauge);
+                isGauge || factor < 0);
     }
 
+    /** A division by 0 leaves no buckets. */
     Histogram dividedBy(double divisor) {
         return new Histogram(
                 shape,
                 count / divisor,
                 sum / divisor,
                 zeros / divisor,
-                positive.map(one -> one / divisor),
-                negative.map(one -> one / divisor),
-                isGauge);
+                divisor == 0 ? BucketCounts.NONE : positive.map(one -> one / divisor),
+                divisor == 0 ? BucketCounts.NONE : negative.map(one -> one / divisor),
+                isGauge || divisor < 0);
+    }
+
+    Histogram asGauge() {
+        return new Histogram(shape, count, sum, zeros, positive, negative, true);
+    }
+
+    /** A histogram without observations that this one can be compared with. */
+    Histogram emptied() {
+        return new Histogram(shape, 0, 0, 0, BucketCounts.NONE, BucketCounts.NONE, false);
     }
 
     /**
@@ -106,7 +118,7 @@ public record Histogram(
                                     one.zeros + factor * added.zeros,
                                     one.positive.plus(added.positive, factor),
                                     one.negative.plus(added.negative, factor),
-                                    isGauge || factor < 0);
+                                    isGauge || other.isGauge || factor < 0);
                         });
     }
 
@@ -120,7 +132,7 @@ public record Histogram(
         }
         if (one.shape.isCustom()) {
             List<Double> common = new ArrayList<>(one.shape.bounds());
-            common.retainAll(other.shape.bounds());
+            common.retainAll(new HashSet<>(other.shape.bounds()));
             return Optional.of(List.of(one.within(common), other.within(common)));
         }
         int schema = Math.min(one.shape.schema(), other.shape.schema());
@@ -145,11 +157,8 @@ public record Histogram(
         BucketCounts counts =
                 positive.regroup(
                         index -> {
-                            int at = 0;
-                            while (next.bound(at) < shape.bound(index)) {
-                                at++;
-                            }
-                            return at;
+                            int at = Collections.binarySearch(bounds, shape.bound(index));
+                            return at < 0 ? -at - 1 : at;
                         });
         return in(next, zeros, counts, negative);
     }
@@ -266,8 +275,8 @@ public record Histogram(
     /** The histogram as Prometheus writes it. */
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder("{count:" + Numbers.text(count));
-        text.append(", sum:").append(Numbers.text(sum));
+        StringBuilder text = new StringBuilder("{count:" + Numbers.general(count));
+        text.append(", sum:").append(Numbers.general(sum));
         buckets().forEach(bucket -> text.append(", ").append(bucket));
         return text.append('}').toString();
     }

@@ -45,32 +45,39 @@ public record HistogramBucket(Kind kind, double lower, double upper, double coun
         return isEven() ? lower + (upper - lower) * part : lower * Math.pow(upper / lower, part);
     }
 
-    /** The fraction of its observations below {@code value}. */
+    /**
+     * The fraction of its observations below {@code value}. Those of a bucket without a bound are
+     * taken to be infinite.
+     */
     double partBelow(double value) {
-        if (value >= upper) {
-            return 1;
-        }
-        if (value <= lower || Double.isInfinite(lower) || Double.isInfinite(upper)) {
+        if (value <= lower) {
             return 0;
+        }
+        if (value >= upper || Double.isInfinite(lower)) {
+            return 1;
         }
         return isEven()
                 ? (value - lower) / (upper - lower)
                 : Math.log(value / lower) / Math.log(upper / lower);
     }
 
-    /** The interpolated median of the bucket. */
+    /** The value that stands for its observations in a variance. */
     double middle() {
-        return at(0.5);
+        return isEven() ? (lower + upper) / 2 : Math.copySign(Math.sqrt(lower * upper), upper);
+    }
+
+    HistogramBucket between(double from, double to) {
+        return new HistogramBucket(kind, from, to, count);
     }
 
     @Override
     public String toString() {
         return kind.opening
-                + Numbers.text(lower)
+                + Numbers.general(lower)
                 + ","
-                + Numbers.text(upper)
+                + Numbers.general(upper)
                 + kind.closing
                 + ":"
-                + Numbers.text(count);
+                + Numbers.general(count);
     }
 }

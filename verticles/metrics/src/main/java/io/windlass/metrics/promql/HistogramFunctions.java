@@ -1,5 +1,6 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.math.Mean;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,39 +48,54 @@ final class HistogramFunctions {
         return context.columns().unnamed(results);
     }
 
-    /** Columns without histograms, for functions of classic ones. */
-    static List<Column> classic(List<Column> columns) {
-        return columns.stream().filter(column -> !NativeHistograms.isAny(column.values())).toList();
-    }
-
     private static double variance(Histogram histogram) {
         double mean = histogram.sum() / histogram.count();
-        double total = 0;
+        Mean total = new Mean();
         for (HistogramBucket bucket : histogram.buckets()) {
             double distance = bucket.middle() - mean;
-            total += bucket.count() * distance * distance;
+            total.addToSum(bucket.count() * distance * distance);
         }
-        return total / histogram.count();
+        return total.total() / histogram.count();
     }
 
+    /** Whether it has counted observations of NaN, which lie in no bucket. */
+    static boolean hasNans(Histogram histogram) {
+        return Double.isNaN(histogram.sum()) && counted(histogram) < histogram.count();
+    }
+
+    /** The observations that are numbers. */
+    private static double counted(Histogram histogram) {
+        return Double.isNaN(histogram.sum())
+                ? histogram.buckets().stream().mapToDouble(HistogramBucket::count).sum()
+                : histogram.count();
+    }
+
+    /** A quantile; observations of NaN count as the highest. */
     static double quantile(Histogram histogram, double share) {
-        if (histogram.count() == 0 || Double.isNaN(share)) {
-            return Double.NaN;
-        }
         if (share < 0 || share > 1) {
             return share < 0 ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
         }
-        double rank = share * histogram.count();
-        double below = 0;
-        double highest = Double.NaN;
-        for (HistogramBucket bucket : estimated(histogram)) {
-            if (below + bucket.count() >= rank) {
-                return bucket.at((rank - below) / bucket.count());
-            }
-            below += bucket.count();
-            highest = bucket.at(1);
+        if (histogram.count() == 0 || Double.isNaN(share)) {
+            return Double.NaN;
         }
-        return highest;
+        List<HistogramBucket> buckets = histogram.buckets();
+        // From the median on it counts downwards, which decides a rank between two buckets.
+        boolean isUpwards = share < 0.5 || Double.isNaN(histogram.sum());
+        double rank = (isUpwards ? share : 1 - share) * histogram.count();
+        double passed = 0;
+        double last = 0;
+        for (int i = 0; i < buckets.size(); i++) {
+            HistogramBucket stored = buckets.get(isUpwards ? i : buckets.size() - 1 - i);
+            boolean hasBound = histogram.shape().isCustom() && Double.isFinite(stored.lower());
+            HistogramBucket bucket = hasBound ? stored : estimated(histogram, stored);
+            passed += bucket.count();
+            if (passed >= rank) {
+                double beyond = (Math.min(passed, histogram.count()) - rank) / bucket.count();
+                return bucket.at(isUpwards ? 1 - beyond : beyond);
+            }
+            last = bucket.at(1);
+        }
+        return Double.isNaN(histogram.sum()) ? Double.NaN : last;
     }
 
     /** The fraction of all observations between two values. */
@@ -94,32 +110,26 @@ final class HistogramFunctions {
 
     private static double below(Histogram histogram, double value) {
         double count = 0;
-        for (HistogramBucket bucket : estimated(histogram)) {
+        for (HistogramBucket stored : histogram.buckets()) {
+            HistogramBucket bucket = estimated(histogram, stored);
             count += bucket.count() * bucket.partBelow(value);
+            if (value < bucket.upper() || value <= bucket.lower()) {
+                return Math.min(count, counted(histogram));
+            }
         }
-        return count;
+        return counted(histogram);
     }
 
     /**
-     * Buckets with the bounds that their observations are taken to have: nothing lies below 0 if
-     * all other buckets are positive, and nothing above if they are negative.
+     * A bucket with the bounds that its observations are taken to have: nothing lies below 0 if all
+     * other buckets are positive, and nothing above if they are negative.
      */
-    private static List<HistogramBucket> estimated(Histogram histogram) {
+    static HistogramBucket estimated(Histogram histogram, HistogramBucket bucket) {
         boolean isPositive = histogram.negative().size() == 0;
         boolean isNegative = histogram.positive().size() == 0;
-        return histogram.buckets().stream()
-                .map(
-                        bucket -> {
-                            boolean isAcross = bucket.lower() < 0 && bucket.upper() > 0;
-                            if (!isAcross || isPositive == isNegative) {
-                                return bucket;
-                            }
-                            return new HistogramBucket(
-                                    bucket.kind(),
-                                    isPositive ? 0 : bucket.lower(),
-                                    isPositive ? bucket.upper() : 0,
-                                    bucket.count());
-                        })
-                .toList();
+        if (bucket.lower() > 0 || bucket.upper() < 0 || isPositive == isNegative) {
+            return bucket;
+        }
+        return isPositive ? bucket.between(0, bucket.upper()) : bucket.between(bucket.lower(), 0);
     }
 }

@@ -14,6 +14,8 @@ enum InfixOperator {
     LESS_OR_EQUAL("<=", 3),
     GREATER(">", 3),
     GREATER_OR_EQUAL(">=", 3),
+    TRIM_UPPER("</", 3),
+    TRIM_LOWER(">/", 3),
     ADD("+", 4),
     SUBTRACT("-", 4),
     MULTIPLY("*", 5),
@@ -56,7 +58,15 @@ enum InfixOperator {
     }
 
     boolean isComparison() {
-        return binding == EQUAL.binding;
+        return binding == EQUAL.binding && !isTrim();
+    }
+
+    boolean isTrim() {
+        return this == TRIM_UPPER || this == TRIM_LOWER;
+    }
+
+    boolean isArithmetic() {
+        return binding >= ADD.binding;
     }
 
     boolean holds(double left, double right) {

@@ -8,8 +8,8 @@ import java.util.function.LongConsumer;
 final class Lexer {
 
     private static final String[] SIGNS = {
-        "==", "!=", "=~", "!~", "<=", ">=", "(", ")", "{", "}", "[", "]", ",", "=", "<", ">", "+",
-        "-", "*", "/", "%", "^", "@", ":"
+        "==", "!=", "=~", "!~", "<=", ">=", "</", ">/", "(", ")", "{", "}", "[", "]", ",", "=", "<",
+        ">", "+", "-", "*", "/", "%", "^", "@", ":"
     };
 
     /** A token with its text, and its part of the expression. */

@@ -41,7 +41,8 @@ public final class Matchers {
         String bare = text.strip();
         boolean braces = bare.startsWith("{") && bare.endsWith("}");
         TokenStream words = new TokenStream(braces ? bare : "{" + bare + "}", memory);
-        List<Matcher> matchers = new SelectorParser(words).conditions();
+        List<Matcher> matchers =
+                new SelectorParser(words, DurationParser.Scope.UNKNOWN).conditions();
         if (words.peek().kind() != Token.Kind.END) {
             throw words.unexpected("label matching", "");
         }

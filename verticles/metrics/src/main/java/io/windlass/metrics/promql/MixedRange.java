@@ -116,7 +116,7 @@ final class MixedRange {
         boolean isRate = name.equals("irate");
         remarkOnUse(isRate, value, before, metric);
         if (isRate && value.isResetAfter(before)) {
-            return histograms.add(value.dividedBy(seconds(window, last)));
+            return histograms.add(value.dividedBy(seconds(window, last)).asGauge());
         }
         return difference(value, before, metric)
                 .map(one -> histograms.add(isRate ? one.dividedBy(seconds(window, last)) : one))
@@ -149,10 +149,13 @@ final class MixedRange {
         }
         boolean isCounter = !name.equals("delta");
         Histogram first = histograms.get(window.value(0));
-        Histogram before = first;
-        Optional<Histogram> change = difference(histograms.get(window.last()), first, metric);
+        Histogram second = histograms.get(window.value(1));
+        // A reset makes the first sample irrelevant, and its buckets with it.
+        Histogram before = isCounter && second.isResetAfter(first) ? second.emptied() : first;
+        Optional<Histogram> change = difference(histograms.get(window.last()), before, metric);
         for (int i = 1; isCounter && change.isPresent() && i < window.size(); i++) {
             Histogram value = histograms.get(window.value(i));
+            remarkOnUse(true, value, before, metric);
             if (value.isResetAfter(before)) {
                 change = histograms.sum(change.get(), before, 1, "addition", metric, position);
             }

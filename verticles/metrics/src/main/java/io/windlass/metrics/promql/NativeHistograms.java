@@ -12,6 +12,8 @@ final class NativeHistograms {
 
     private static final String SCHEMAS =
             "vector contains a mix of histograms with exponential and custom buckets schemas";
+    private static final String LAYOUT =
+            "incompatible bucket layout encountered for binary operator ";
 
     private final SampleBudget budget;
     private final Remarks remarks;
@@ -105,7 +107,7 @@ final class NativeHistograms {
     }
 
     /**
-     * Applies an operator to operands of which at least one is a histogram.
+     * Applies an operator to operands of which at least one is a histogram, or a trim to any.
      *
      * @return {@link Column#ABSENT} with a remark if the operands are incompatible
      */
@@ -120,14 +122,19 @@ final class NativeHistograms {
             if (operator == InfixOperator.ADD || operator == InfixOperator.SUBTRACT) {
                 boolean isSum = operator == InfixOperator.ADD;
                 String doing = isSum ? "addition" : "subtraction";
-                return sum(get(left), get(right), isSum ? 1 : -1, doing, "", operation.start())
-                        .map(this::add)
-                        .orElse(Column.ABSENT);
+                Optional<Histogram> sum =
+                        reconciled(get(left), get(right), isSum ? 1 : -1, doing, operation.start());
+                if (sum.isEmpty()) {
+                    remarks.warn(LAYOUT + operator.sign(), operation.start());
+                }
+                return sum.map(this::add).orElse(Column.ABSENT);
             }
         } else if (operator == InfixOperator.MULTIPLY) {
             return add(is(left) ? get(left).times(right) : get(right).times(left));
         } else if (operator == InfixOperator.DIVIDE && is(left)) {
             return add(get(left).dividedBy(right));
+        } else if (operator.isTrim() && is(left)) {
+            return add(Trim.of(get(left), right, operator == InfixOperator.TRIM_UPPER));
         }
         String message = "incompatible sample types encountered for binary operator %s: %s %s %s";
         remarks.inform(
@@ -154,11 +161,17 @@ final class NativeHistograms {
             String doing,
             String metric,
             int position) {
-        Optional<Histogram> sum = first.plus(second, factor);
+        Optional<Histogram> sum = reconciled(first, second, factor, doing, position);
         if (sum.isEmpty()) {
-            String name = metric.isEmpty() ? "" : " for metric name " + Labels.quoted(metric);
-            remarks.warn(SCHEMAS + name, position);
-        } else if (!first.shape().bounds().equals(second.shape().bounds())) {
+            remarks.warn(SCHEMAS + " for metric name " + Labels.quoted(metric), position);
+        }
+        return sum;
+    }
+
+    private Optional<Histogram> reconciled(
+            Histogram first, Histogram second, double factor, String doing, int position) {
+        Optional<Histogram> sum = first.plus(second, factor);
+        if (sum.isPresent() && !first.shape().bounds().equals(second.shape().bounds())) {
             remarks.inform("mismatched custom buckets were reconciled during " + doing, position);
         }
         return sum;
@@ -166,7 +179,8 @@ final class NativeHistograms {
 
     void mixed(Expression.Aggregation aggregation) {
         remarks.warn(
-                "encountered a mix of histograms and floats for aggregation", aggregation.start());
+                "encountered a mix of histograms and floats for aggregation",
+                aggregation.of().start());
     }
 
     /** Sums histograms; empty, with a warning, if their buckets are incompatible. */
@@ -181,6 +195,6 @@ final class NativeHistograms {
     void ignored(Expression.Aggregation aggregation) {
         remarks.inform(
                 "ignored histogram in " + aggregation.aggregator().word() + " aggregation",
-                aggregation.start());
+                aggregation.aggregator().ranks() ? aggregation.start() : aggregation.of().start());
     }
 }

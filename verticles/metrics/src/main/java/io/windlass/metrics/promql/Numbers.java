@@ -2,6 +2,7 @@ package io.windlass.metrics.promql;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
 
 /** Numbers as Prometheus reads and writes them. */
 public final class Numbers {
@@ -13,8 +14,29 @@ public final class Numbers {
      * huge.
      */
     public static String text(double value) {
+        return text(value, 1e-6, 1e21);
+    }
+
+    /** A number as messages of Prometheus have it, in Go's format {@code %g}. */
+    static String general(double value) {
+        return text(value, 1e-4, 1e6);
+    }
+
+    /** The same with two digits, in Go's format {@code %.2g}. */
+    static String rough(double value) {
+        return Double.isFinite(value)
+                ? text(
+                        new BigDecimal(value)
+                                .round(new MathContext(2, RoundingMode.HALF_EVEN))
+                                .doubleValue(),
+                        1e-4,
+                        1e2)
+                : plain(value);
+    }
+
+    private static String text(double value, double tiny, double huge) {
         double size = Math.abs(value);
-        if (size == 0 || (size >= 1e-6 && size < 1e21) || !Double.isFinite(value)) {
+        if (size == 0 || (size >= tiny && size < huge) || !Double.isFinite(value)) {
             return plain(value);
         }
         BigDecimal shortest = shortest(value);

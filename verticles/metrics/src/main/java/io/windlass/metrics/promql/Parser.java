@@ -1,5 +1,6 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.DurationParser.Scope;
 import io.windlass.metrics.promql.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +24,14 @@ final class Parser {
     private int parts;
     private int depth;
 
-    private Parser(TokenStream words, boolean experimental, Consumer<Expression> onParentheses) {
+    private Parser(
+            TokenStream words,
+            Scope scope,
+            boolean experimental,
+            Consumer<Expression> onParentheses) {
         this.onParentheses = onParentheses;
         this.words = words;
-        this.selectors = new SelectorParser(words);
+        this.selectors = new SelectorParser(words, scope);
         this.types = new TypeChecker(words, experimental);
     }
 
@@ -37,19 +42,23 @@ final class Parser {
      * @throws QueryException if the query cannot be read
      */
     static Expression parse(String query, boolean experimental) {
-        return parse(query, Matchers.limit(), experimental);
+        return parse(query, Scope.UNKNOWN, Matchers.limit(), experimental);
     }
 
     /** The same; {@code memory} gets the bytes of its tokens and regular expressions. */
-    static Expression parse(String query, LongConsumer memory, boolean experimental) {
-        return parse(new Parser(new TokenStream(query, memory), experimental, inside -> {}));
+    static Expression parse(String query, Scope scope, LongConsumer memory, boolean experimental) {
+        return parse(new Parser(new TokenStream(query, memory), scope, experimental, inside -> {}));
     }
 
     /** Parses a query, and passes the content of each pair of parentheses to a listener. */
     static Expression parse(
             String query, boolean experimental, Consumer<Expression> onParentheses) {
         return parse(
-                new Parser(new TokenStream(query, Matchers.limit()), experimental, onParentheses));
+                new Parser(
+                        new TokenStream(query, Matchers.limit()),
+                        Scope.UNKNOWN,
+                        experimental,
+                        onParentheses));
     }
 
     private static Expression parse(Parser parser) {
@@ -67,11 +76,12 @@ final class Parser {
         if (++depth > MAX_DEPTH) {
             throw words.error("the expression is nested too deeply", words.peek().start());
         }
+        int start = words.peek().start();
         Expression left = unary();
         Optional<InfixOperator> operator = InfixOperator.of(words.peek());
         while (operator.isPresent() && operator.get().binding() >= binding) {
             count();
-            left = operation(left, operator.get());
+            left = operation(left, operator.get(), start);
             operator = InfixOperator.of(words.peek());
         }
         depth--;
@@ -84,14 +94,14 @@ final class Parser {
         }
     }
 
-    private Expression operation(Expression left, InfixOperator operator) {
+    private Expression operation(Expression left, InfixOperator operator, int start) {
         Token sign = words.next();
         boolean bool = words.acceptWord("bool");
         Matching matching = matching();
         int binding = operator.binding() + (operator == InfixOperator.POWER ? 0 : 1);
         Expression right = binary(binding);
         Expression.Binary operation =
-                new Expression.Binary(operator, left, right, bool, matching, left.start());
+                new Expression.Binary(operator, left, right, bool, matching, start);
         types.check(operation, sign.start());
         return operation;
     }

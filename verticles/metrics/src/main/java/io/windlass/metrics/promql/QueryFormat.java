@@ -79,13 +79,12 @@ public final class QueryFormat {
             return Layout.of(selector(selector) + timing(selector.timing()));
         }
         if (expression instanceof Expression.Range range) {
-            String brackets = "[" + Durations.text(range.millis()) + "]";
+            String brackets = "[" + range.length().text() + "]";
             return Layout.of(
                     selector(range.selector()) + brackets + timing(range.selector().timing()));
         }
         if (expression instanceof Expression.Subquery inner) {
-            String step = inner.stepMillis() == 0 ? "" : Durations.text(inner.stepMillis());
-            String brackets = "[" + Durations.text(inner.millis()) + ":" + step + "]";
+            String brackets = "[" + inner.length().text() + ":" + inner.step().text() + "]";
             return layout(inner.of()).between("", brackets + timing(inner.timing()));
         }
         if (expression instanceof Expression.Negation negation) {
@@ -181,10 +180,8 @@ public final class QueryFormat {
                     case START -> " @ start()";
                     case END -> " @ end()";
                 };
-        long offset = timing.offsetMillis();
-        return offset == 0
-                ? at
-                : at + " offset " + (offset < 0 ? "-" : "") + Durations.text(Math.abs(offset));
+        String offset = timing.offset().text();
+        return offset.isEmpty() ? at : at + " offset " + offset;
     }
 
     private static String names(List<String> labels) {

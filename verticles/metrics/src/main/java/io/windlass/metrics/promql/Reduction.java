@@ -63,7 +63,7 @@ final class Reduction {
         boolean isCounting = width == 1;
         for (int step = 0; step < steps; step++) {
             if (!isCounting && NativeHistograms.is(values[step])) {
-                addHistogram(group, step, histograms.get(values[step]));
+                addHistogram(group, step, histograms.get(values[step]), column.labels());
             } else if (Column.isPresent(values[step])) {
                 addFloat(group.state, step * width, values[step]);
             }
@@ -108,7 +108,7 @@ final class Reduction {
         }
     }
 
-    private void addHistogram(Group group, int step, Histogram histogram) {
+    private void addHistogram(Group group, int step, Histogram histogram, Labels labels) {
         if (aggregator != Aggregator.SUM && aggregator != Aggregator.AVG) {
             histograms.ignored(aggregation);
             return;
@@ -124,7 +124,13 @@ final class Reduction {
             group.totals[step] = histogram;
         } else if (before != null) {
             Optional<Histogram> sum =
-                    histograms.sum(before, histogram, 1, "aggregation", "", aggregation.start());
+                    histograms.sum(
+                            before,
+                            histogram,
+                            1,
+                            "aggregation",
+                            labels.metric(),
+                            aggregation.of().start());
             take(group, sum.map(Histogram::bytes).orElse(0) - before.bytes());
             group.totals[step] = sum.orElse(null);
         }

@@ -1,5 +1,6 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.DurationParser.Written;
 import io.windlass.metrics.promql.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,8 +9,10 @@ import java.util.List;
 final class SelectorParser {
 
     private final TokenStream words;
+    private final DurationParser.Scope scope;
 
-    SelectorParser(TokenStream words) {
+    SelectorParser(TokenStream words, DurationParser.Scope scope) {
+        this.scope = scope;
         this.words = words;
     }
 
@@ -91,50 +94,33 @@ final class SelectorParser {
 
     /** A range, or with a colon a subquery. */
     Expression range(Expression of, boolean inParentheses) {
-        Token bracket = words.next();
-        long millis = duration("subquery or range selector");
-        if (millis <= 0) {
-            throw words.error("duration must be greater than 0", bracket.end());
-        }
+        words.next();
+        Written length = duration("subquery or range selector").range();
         if (words.accept(":")) {
             if (of.type() != Expression.Type.VECTOR && of.type() != Expression.Type.SCALAR) {
                 String message = "subquery is only allowed on instant vector, got %s instead";
                 throw words.error(message.formatted(of.type().word()), of.start());
             }
-            long step = words.peek().is("]") ? 0 : duration("subquery selector");
+            Written step =
+                    words.peek().is("]") ? Written.NONE : duration("subquery selector").step();
             words.expect("]", "subquery selector");
-            return new Expression.Subquery(of, millis, step, Timing.NOW, of.start());
+            return new Expression.Subquery(of, length, step, Timing.NOW, of.start());
         }
         words.expect("]", "subquery or range selector");
         if (!(of instanceof Expression.Selector selector) || inParentheses) {
             throw words.error("ranges only allowed for vector selectors", of.start());
         }
-        if (selector.timing().offsetMillis() != 0) {
+        if (!selector.timing().offset().equals(Written.NONE)) {
             throw words.error("no offset modifiers allowed before range", of.start());
         }
         if (selector.timing().at() != Timing.At.EVALUATION) {
             throw words.error("no @ modifiers allowed before range", of.start());
         }
-        return new Expression.Range(selector, millis, of.start());
+        return new Expression.Range(selector, length, of.start());
     }
 
-    /** A duration, or a number of seconds. */
-    private long duration(String context) {
-        Token token = words.peek();
-        if (token.kind() == Kind.DURATION) {
-            return Durations.millis(words.next().text());
-        }
-        if (token.kind() != Kind.NUMBER) {
-            throw words.unexpected(context, "number or duration");
-        }
-        return seconds(Numbers.parse(words.next().text()), "duration out of range", token);
-    }
-
-    private long seconds(double seconds, String refusal, Token token) {
-        if (!(Math.abs(seconds) < Long.MAX_VALUE / 1e6)) {
-            throw words.error(refusal, token.start());
-        }
-        return Math.round(seconds * 1000);
+    private DurationParser duration(String context) {
+        return new DurationParser(words, scope, context);
     }
 
     /** An expression with {@code offset} or {@code @}. */
@@ -155,16 +141,12 @@ final class SelectorParser {
     }
 
     private Expression offset(Expression of, Token modifier) {
-        boolean negative = words.peek().is("-");
-        if (negative || words.peek().is("+")) {
-            words.next();
-        }
-        long millis = duration("offset");
+        Written offset = duration("offset").offset();
         Timing timing = timing(of);
-        if (timing.offsetMillis() != 0) {
+        if (!timing.offset().equals(Written.NONE)) {
             throw words.error("offset may not be set multiple times", modifier.start());
         }
-        return with(of, timing.offset(negative ? -millis : millis));
+        return with(of, timing.shifted(offset));
     }
 
     private Expression at(Expression of, Token modifier) {
@@ -185,11 +167,18 @@ final class SelectorParser {
         }
         Token time = words.peek();
         boolean word = time.isWord("inf") || time.isWord("nan");
-        if (time.kind() != Kind.NUMBER && !word) {
+        if (time.kind() != Kind.NUMBER && time.kind() != Kind.DURATION && !word) {
             throw words.unexpected("@", "timestamp");
         }
-        double seconds = Numbers.parse(words.next().text());
-        long millis = seconds(seconds, "timestamp out of bounds for @ modifier: " + seconds, time);
+        String text = words.next().text();
+        double seconds =
+                time.kind() == Kind.DURATION
+                        ? Durations.millis(text) / 1000.0
+                        : Numbers.parse(text);
+        if (!(Math.abs(seconds) < Long.MAX_VALUE / 1e6)) {
+            throw words.error("timestamp out of bounds for @ modifier: " + seconds, time.start());
+        }
+        long millis = Math.round(seconds * 1000);
         return with(of, timing.at(Timing.At.TIME, negative ? -millis : millis));
     }
 
@@ -205,11 +194,11 @@ final class SelectorParser {
     private static Expression with(Expression of, Timing timing) {
         if (of instanceof Expression.Range range) {
             Expression.Selector selector = (Expression.Selector) with(range.selector(), timing);
-            return new Expression.Range(selector, range.millis(), range.start());
+            return new Expression.Range(selector, range.length(), range.start());
         }
         if (of instanceof Expression.Subquery query) {
             return new Expression.Subquery(
-                    query.of(), query.millis(), query.stepMillis(), timing, query.start());
+                    query.of(), query.length(), query.step(), timing, query.start());
         }
         return new Expression.Selector(((Expression.Selector) of).matchers(), timing, of.start());
     }

@@ -22,7 +22,7 @@ final class SetOperation {
         }
         List<Column> results = new ArrayList<>(left);
         results.addAll(filter(right, present(left, steps), false));
-        return results;
+        return Columns.merge(results);
     }
 
     /** The steps at which columns with the same matching labels have a value. */

@@ -1,13 +1,15 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.DurationParser.Written;
+
 /**
  * The time that {@code offset} and {@code @} give to a selector or a subquery.
  *
  * @param atMillis the time of {@code @}, if it has one
  */
-record Timing(long offsetMillis, At at, long atMillis) {
+record Timing(Written offset, At at, long atMillis) {
 
-    static final Timing NOW = new Timing(0, At.EVALUATION, 0);
+    static final Timing NOW = new Timing(Written.NONE, At.EVALUATION, 0);
 
     enum At {
         EVALUATION,
@@ -16,16 +18,17 @@ record Timing(long offsetMillis, At at, long atMillis) {
         END
     }
 
-    Timing offset(long millis) {
-        return new Timing(millis, at, atMillis);
+    Timing shifted(Written by) {
+        return new Timing(by, at, atMillis);
     }
 
     Timing at(At other, long millis) {
-        return new Timing(offsetMillis, other, millis);
+        return new Timing(offset, other, millis);
     }
 
     /** Applies {@code offset} and {@code @} to the steps of a grid. */
     Grid of(Grid grid, Grid query) {
+        long offsetMillis = offset.millis();
         return switch (at) {
             case EVALUATION -> new Grid(grid.start() - offsetMillis, grid.step(), grid.count());
             case TIME -> new Grid(atMillis - offsetMillis, 0, grid.count());

@@ -65,6 +65,13 @@ final class TypeChecker {
         if (scalars && operator.isComparison() && !operation.bool()) {
             throw words.error("comparisons between scalars must use BOOL modifier", position);
         }
+        if (scalars && operator.isTrim()) {
+            throw words.error(
+                    "operator "
+                            + Labels.quoted(operator.sign())
+                            + " needs a native histogram on its left",
+                    position);
+        }
         boolean vectors =
                 operation.left().type() == Expression.Type.VECTOR
                         && operation.right().type() == Expression.Type.VECTOR;

@@ -141,25 +141,24 @@ final class VectorMatch {
     }
 
     private boolean isUnnamed(Column column) {
-        return column.unnamed() && operation.operator().isComparison();
+        return column.unnamed() && !operation.operator().isArithmetic();
     }
 
     private double apply(double many, double one) {
         double left = swapped ? one : many;
         double right = swapped ? many : one;
         InfixOperator operator = operation.operator();
-        if (NativeHistograms.is(left) || NativeHistograms.is(right)) {
+        if (NativeHistograms.is(left) || NativeHistograms.is(right) || operator.isTrim()) {
             return context.histograms().apply(operation, left, right);
         }
-        if (operator.isComparison() && !operation.bool()) {
+        if (operation.filters()) {
             return operator.holds(left, right) ? left : Column.ABSENT;
         }
         return operator.apply(left, right);
     }
 
     private Labels labels(Labels many, Labels one) {
-        boolean keepsName = operation.operator().isComparison() && !operation.bool();
-        Labels labels = keepsName ? many : many.withoutMetric();
+        Labels labels = operation.filters() ? many : many.withoutMetric();
         if (matching.many() == Matching.Side.NONE) {
             List<String> named = matching.labels();
             return matching.on()

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertx.core.json.JsonObject;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.promql.Labels;
@@ -88,6 +89,21 @@ class QueryApiTest {
             assertEquals(3, answer.body().toString().split("host", -1).length);
             assertTrue(answer.body().toString().endsWith(warning));
         }
+    }
+
+    @Test
+    void warningsAndInfosStandBesideTheData() throws IOException {
+        String query = "query=quantile(2, load) or rate(load[1m:1s])&time=" + (NOW / 1_000 + 10);
+        JsonObject answer = api.instant(asked(query)).body().toJsonObject();
+
+        assertEquals(
+                List.of("PromQL warning: quantile value should be between 0 and 1, got 2 (1:10)"),
+                answer.getJsonArray("warnings").getList());
+        assertEquals(
+                List.of(
+                        "PromQL info: metric might not be a counter, name does not end in"
+                                + " _total/_sum/_count/_bucket: \"load\" (1:27)"),
+                answer.getJsonArray("infos").getList());
     }
 
     @Test

@@ -22,14 +22,17 @@ class EngineTest {
     private final Engine engine = new Engine(source);
 
     @ParameterizedTest
-    @ValueSource(strings = {"selection", "operators", "histograms"})
+    @ValueSource(strings = {"selection", "operators", "histograms", "buckets", "durations"})
     void answersAreThoseOfTheFile(String name) throws IOException, URISyntaxException {
         Path file =
                 Path.of(
                         Objects.requireNonNull(getClass().getResource("/promql/" + name + ".test"))
                                 .toURI());
 
-        assertEquals(List.of(), TestFile.run(file).failures());
+        List<TestFile.Outcome> outcomes = TestFile.run(file);
+
+        assertEquals(List.of(), outcomes.stream().filter(one -> one.fault().isPresent()).toList());
+        assertEquals(List.of(), outcomes.stream().filter(one -> one.flag().isPresent()).toList());
     }
 
     @Test
@@ -137,6 +140,30 @@ class EngineTest {
                         () -> engine.instant("mad_over_time(b[5m])", 0, new SampleBudget(1000)));
 
         assertTrue(refusal.getMessage().endsWith("function \"mad_over_time\" is not enabled"));
+    }
+
+    @Test
+    void warningsBeyondTenAreCounted() {
+        for (int i = 0; i < 13; i++) {
+            source.put(Labels.of("__name__", "b", "le", "bound" + i), 0, 1);
+        }
+
+        List<String> warnings =
+                engine.instant(
+                                "histogram_quantile(1, b) or histogram_quantile(0, b)",
+                                0,
+                                new SampleBudget(1000))
+                        .warnings();
+
+        assertEquals(11, warnings.size());
+        assertEquals("3 more warning annotations omitted", warnings.get(10));
+    }
+
+    @Test
+    void arithmeticOnDurationsIsBounded() {
+        assertRefused("b[" + "(".repeat(5000) + "1" + ")".repeat(5000) + "]");
+        assertRefused("b[" + "-".repeat(5000) + "1]");
+        assertRefused("b[1" + "+1".repeat(5000) + "]");
     }
 
     @Test

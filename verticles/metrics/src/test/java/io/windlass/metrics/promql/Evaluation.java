@@ -1,6 +1,7 @@
 package io.windlass.metrics.promql;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -9,42 +10,62 @@ import java.util.regex.Pattern;
 /** A query of a test file, with the answer that is expected. */
 final class Evaluation {
 
+    private static final String VERB = "eval(?:_(fail|warn|info|ordered))?\\s+";
+    private static final String STEPS = "from\\s+(\\S+)\\s+to\\s+(\\S+)\\s+step\\s+(\\S+)";
     private static final Pattern INSTANT =
-            Pattern.compile("eval(_\\w+)?\\s+instant\\s+(?:at\\s+)?(\\S+)\\s+(.+)", Pattern.DOTALL);
-    private static final Pattern RANGE =
+            Pattern.compile(VERB + "instant\\s+(?:at\\s+)?(\\S+)\\s+(.+)");
+    private static final Pattern RANGE = Pattern.compile(VERB + "range\\s+" + STEPS + "\\s+(.+)");
+    private static final Pattern RANGE_VECTOR = Pattern.compile("expect range vector " + STEPS);
+    private static final Pattern EXPECT =
             Pattern.compile(
-                    "eval(_\\w+)?\\s+range\\s+from\\s+(\\S+)"
-                            + "\\s+to\\s+(\\S+)\\s+step\\s+(\\S+)\\s+(.+)",
-                    Pattern.DOTALL);
-    private static final double TOLERANCE = 1e-6;
+                    "expect\\s+(?:(no_warn|no_info|ordered)|(fail|warn|info)(?:\\s+(msg|regex):(.*))?)");
+    private static final Pattern OF_QUERY = Pattern.compile("(?i)\\b(start|end|step|range)\\(\\)");
+    private static final long MINUTE = 60_000;
+
+    /** An {@code expect} line, with a pattern that finds its message. */
+    private record Expectation(String kind, Pattern message) {}
 
     private final String query;
-    private final long from;
-    private final long to;
-    private final long step;
-    private final List<String> expectations = new ArrayList<>();
-    private final List<String> results = new ArrayList<>();
+    private final boolean isInstant;
+    private final Grid asked;
+    private final long endMillis;
+    private final List<Expectation> expectations = new ArrayList<>();
+    private final List<SeriesNotation> results = new ArrayList<>();
 
-    Evaluation(String line) {
+    /** The times of the expected values. */
+    private Grid times;
+
+    private QueryResult.Type type;
+    private String text = "";
+
+    /**
+     * Reads an {@code eval} line and those below it.
+     *
+     * @throws IllegalArgumentException if it does not understand one
+     */
+    Evaluation(String line, List<String> block) {
         Matcher range = RANGE.matcher(line);
         Matcher instant = INSTANT.matcher(line);
-        if (range.matches()) {
-            this.from = time(range.group(2));
-            this.to = time(range.group(3));
-            this.step = time(range.group(4));
-            this.query = range.group(5);
-        } else if (instant.matches()) {
-            this.from = time(instant.group(2));
-            this.to = from;
-            this.step = 0;
-            this.query = instant.group(3);
-        } else {
-            throw new IllegalArgumentException("no evaluation: " + line);
+        this.isInstant = !range.matches();
+        if (isInstant && !instant.matches()) {
+            throw new IllegalArgumentException("no command");
         }
-        String verb = Optional.ofNullable(step == 0 ? instant.group(1) : range.group(1)).orElse("");
-        if (!verb.isEmpty()) {
-            expectations.add(verb.substring(1));
+        this.asked = isInstant ? new Grid(time(instant.group(2)), 0, 1) : grid(range, 2);
+        this.endMillis = isInstant ? asked.start() : time(range.group(3));
+        this.query = isInstant ? instant.group(3) : range.group(5);
+        this.times = asked;
+        this.type = isInstant ? QueryResult.Type.VECTOR : QueryResult.Type.MATRIX;
+        String verb = (isInstant ? instant : range).group(1);
+        if (verb != null) {
+            read("expect " + verb);
         }
+        block.forEach(this::read);
+    }
+
+    private static Grid grid(Matcher found, int group) {
+        long from = time(found.group(group));
+        long step = Math.max(1, time(found.group(group + 2)));
+        return new Grid(from, step, (int) ((time(found.group(group + 1)) - from) / step) + 1);
     }
 
     private static long time(String text) {
@@ -52,11 +73,33 @@ final class Evaluation {
         return number ? Math.round(Double.parseDouble(text) * 1000) : Durations.millis(text);
     }
 
-    void expect(String line) {
-        if (line.startsWith("expect ")) {
-            expectations.add(line.substring("expect ".length()).strip());
+    private void read(String written) {
+        String line =
+                written.replaceFirst("^expected_fail_message", "expect fail msg:")
+                        .replaceFirst("^expected_fail_regexp", "expect fail regex:");
+        Matcher expect = EXPECT.matcher(line);
+        Matcher vector = RANGE_VECTOR.matcher(line);
+        if (expect.matches()) {
+            String message = expect.group(4) == null ? "" : expect.group(4).strip();
+            boolean isExact = "msg".equals(expect.group(3));
+            expectations.add(
+                    new Expectation(
+                            expect.group(1) == null ? expect.group(2) : expect.group(1),
+                            Pattern.compile(
+                                    isExact ? "^" + Pattern.quote(message) + "$" : message)));
+        } else if (vector.matches()) {
+            times = grid(vector, 1);
+            type = QueryResult.Type.MATRIX;
+        } else if (line.startsWith("expect string ")
+                && Parser.parse(line.substring("expect string ".length()), false)
+                        instanceof Expression.Text string) {
+            text = string.value();
+            type = QueryResult.Type.STRING;
+        } else if (Numbers.isNumber(line)) {
+            results.add(SeriesNotation.parse("{} " + line));
+            type = isInstant ? QueryResult.Type.SCALAR : type;
         } else {
-            results.add(line);
+            results.add(SeriesNotation.parse(line));
         }
     }
 
@@ -64,89 +107,101 @@ final class Evaluation {
         return query;
     }
 
-    /** Runs the query. Returns what is wrong with the answer, nothing if it is as expected. */
-    Optional<String> run(Engine engine) {
-        SampleBudget budget = new SampleBudget(50_000_000);
-        boolean fails = expectations.stream().anyMatch(e -> e.startsWith("fail"));
-        QueryResult answer;
-        try {
-            answer =
-                    step == 0
-                            ? engine.instant(query, from, budget)
-                            : engine.range(query, from, to, step, budget);
-        } catch (QueryException refused) {
-            return fails
-                    ? message("fail", List.of(refused.getMessage()))
-                    : Optional.of(refused.getMessage());
-        }
-        if (fails) {
-            return Optional.of("it did not fail");
-        }
-        return message("warn", answer.warnings())
-                .or(() -> message("info", answer.infos()))
-                .or(() -> compare(answer));
+    private boolean expects(String kind) {
+        return expectations.stream().anyMatch(one -> one.kind().equals(kind));
     }
 
-    private Optional<String> message(String kind, List<String> messages) {
-        for (String expectation : expectations) {
-            if (expectation.startsWith("no_" + kind) && !messages.isEmpty()) {
-                return Optional.of("unexpected " + messages);
+    /** Runs the query. Returns what is wrong with the answer, nothing if it is as expected. */
+    Optional<String> run(Engine engine) {
+        try {
+            QueryResult answer =
+                    isInstant
+                            ? engine.instant(query, asked.start(), new SampleBudget(50_000_000))
+                            : range(engine, asked.start(), endMillis, asked.step());
+            if (expects("fail")) {
+                return Optional.of("it did not fail");
             }
-            if (!expectation.startsWith(kind)) {
-                continue;
-            }
-            String text = expectation.replaceFirst("^\\w+\\s*", "").strip();
-            boolean there =
-                    text.startsWith("msg:")
-                            ? messages.contains(text.substring(4).strip())
-                            : text.startsWith("regex:")
-                                    ? messages.stream()
-                                            .anyMatch(
-                                                    m ->
-                                                            m.matches(
-                                                                    ".*"
-                                                                            + text.substring(6)
-                                                                                    .strip()
-                                                                            + ".*"))
-                                    : !messages.isEmpty();
-            if (!there) {
-                return Optional.of("expected " + expectation + ", got " + messages);
+            return messages("warn", answer.warnings())
+                    .or(() -> messages("info", answer.infos()))
+                    .or(() -> compare(answer))
+                    .or(() -> compareAsStep(engine));
+        } catch (QueryException refused) {
+            return expects("fail")
+                    ? messages("fail", List.of(refused.getMessage()))
+                    : Optional.of(refused.getMessage());
+        }
+    }
+
+    private QueryResult range(Engine engine, long from, long to, long step) {
+        return engine.range(query, from, to, step, new SampleBudget(50_000_000));
+    }
+
+    /** Each line of a kind needs a message, and then each message a line. */
+    private Optional<String> messages(String kind, List<String> messages) {
+        List<Pattern> expected =
+                expectations.stream()
+                        .filter(one -> one.kind().equals(kind))
+                        .map(Expectation::message)
+                        .toList();
+        for (Pattern pattern : expected) {
+            if (messages.stream().noneMatch(pattern.asPredicate())) {
+                return Optional.of("expected " + kind + " " + pattern + ", got " + messages);
             }
         }
-        return Optional.empty();
+        return messages.stream()
+                .filter(message -> expects(kind) || expects("no_" + kind))
+                .filter(message -> expected.stream().noneMatch(one -> one.matcher(message).find()))
+                .map(message -> "unexpected " + message)
+                .findFirst();
     }
 
     private Optional<String> compare(QueryResult answer) {
-        for (String expectation : expectations) {
-            if (expectation.startsWith("string ")) {
-                String text =
-                        ((Expression.Text) Parser.parse(expectation.substring(7), true)).value();
-                return text.equals(answer.text())
-                        ? Optional.empty()
-                        : Optional.of("got " + Labels.quoted(answer.text()));
-            }
+        boolean isEmptyRange =
+                answer.type() == QueryResult.Type.MATRIX && answer.series().isEmpty();
+        if ((answer.type() != type && !isEmptyRange) || !answer.text().equals(text)) {
+            return Optional.of("got a " + answer.type().word() + " " + answer.text());
         }
-        List<Series> series = answer.series();
-        String got = "got " + series.stream().map(Evaluation::shown).toList();
-        if (series.size() != results.size()) {
-            return Optional.of(got);
-        }
-        boolean ordered = expectations.contains("ordered");
-        for (int i = 0; i < results.size(); i++) {
-            SeriesNotation expected = notation(results.get(i), answer.type());
-            boolean found =
-                    ordered
-                            ? isSame(expected, series.get(i))
-                            : series.stream().anyMatch(one -> isSame(expected, one));
-            if (!found) {
-                return Optional.of(got + " and not " + results.get(i));
-            }
-        }
-        return Optional.empty();
+        return compare(answer.series());
     }
 
-    private static SeriesNotation notation(String line, QueryResult.Type type) {
-        return SeriesNotation.parse(type == QueryResult.Type.SCALAR ? "{} " + line : line);
+    /** As in Prometheus, an instant query must have the same result in the middle of a range. */
+    private Optional<String> compareAsStep(Engine engine) {
+        boolean isStep = type == QueryResult.Type.VECTOR || type == QueryResult.Type.SCALAR;
+        if (!isStep
+                || expects("ordered")
+                || OF_QUERY.matcher(query).find()
+                || Parser.parse(query, true).type() == Expression.Type.MATRIX) {
+            return Optional.empty();
+        }
+        List<Series> middle = new ArrayList<>();
+        for (Series series :
+                range(engine, endMillis - MINUTE, endMillis + MINUTE, MINUTE).series()) {
+            int at = Arrays.binarySearch(series.times(), asked.start());
+            if (at >= 0) {
+                List<Histogram> histogram = series.histogram(at).stream().toList();
+                double[] value = {histogram.isEmpty() ? series.value(at) : Series.mark(0)};
+                middle.add(
+                        new Series(series.labels(), new long[] {asked.start()}, value)
+                                .with(value, histogram));
+            }
+        }
+        return compare(middle).map(fault -> "as a range query: " + fault);
+    }
+
+    private Optional<String> compare(List<Series> series) {
+        boolean isSame =
+                series.size() == results.size()
+                        && series.stream().map(Series::labels).distinct().count() == series.size();
+        for (int i = 0; isSame && i < series.size(); i++) {
+            Series found = series.get(i);
+            isSame =
+                    expects("ordered")
+                            ? isSame(results.get(i), found)
+                            : results.stream().anyMatch(expected -> isSame(expected, found));
+        }
+        return isSame
+                ? Optional.empty()
+                : Optional.of("got " + series.stream().map(Evaluation::shown).toList());
     }
 
     private boolean isSame(SeriesNotation expected, Series series) {
@@ -159,37 +214,24 @@ final class Evaluation {
             if (value.isEmpty()) {
                 continue;
             }
-            if (at == series.size() || series.time(at) != from + i * step) {
+            if (i >= times.count() || at == series.size() || series.time(at) != times.time(i)) {
                 return false;
             }
+            Optional<Histogram> found = series.histogram(at);
             boolean isSame =
                     Series.isMark(value.get())
-                            ? isSame(
-                                    expected.histograms().get(Series.place(value.get())),
-                                    series,
-                                    at)
-                            : series.histogram(at).isEmpty()
-                                    && isNear(value.get(), series.value(at));
+                            ? found.filter(
+                                            expected.histograms().get(Series.place(value.get()))
+                                                    ::matches)
+                                    .isPresent()
+                            : found.isEmpty()
+                                    && SeriesNotation.isNear(value.get(), series.value(at));
             if (!isSame) {
                 return false;
             }
             at++;
         }
         return at == series.size();
-    }
-
-    private static boolean isSame(Histogram expected, Series series, int at) {
-        return series.histogram(at)
-                .map(found -> HistogramNotation.isNear(expected, found))
-                .orElse(false);
-    }
-
-    private static boolean isNear(double expected, double value) {
-        if (Double.isNaN(expected) || Double.isInfinite(expected) || expected == value) {
-            return Double.compare(expected, value) == 0 || expected == value;
-        }
-        double size = Math.abs(expected) + Math.abs(value);
-        return Math.abs(expected - value) / size < TOLERANCE;
     }
 
     private static String shown(Series series) {

@@ -3,46 +3,60 @@ package io.windlass.metrics.promql;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A native histogram in a test file: {@code {{schema:0 sum:5 count:4 buckets:[1 2 1]}}}. */
-final class HistogramNotation {
+/**
+ * A native histogram in a test file: {@code {{schema:0 sum:5 count:4 buckets:[1 2 1]}}}.
+ *
+ * @param hasHint whether it names a {@code counter_reset_hint}; of these, a node tells {@code
+ *     gauge} from the others
+ */
+record HistogramNotation(Histogram histogram, boolean hasHint) {
+    private static final Set<String> NAMES =
+            Set.of(
+                    ("schema sum count z_bucket z_bucket_w custom_values buckets offset"
+                                    + " n_buckets n_offset counter_reset_hint")
+                            .split(" ", -1));
     private static final Pattern MEMBER = Pattern.compile("(\\w+):(\\[[^]]*]|\\S+)");
 
-    private HistogramNotation() {}
-
-    static Histogram parse(String text) {
+    static HistogramNotation parse(String text) {
         TreeMap<String, String> members = new TreeMap<>();
         Matcher member = MEMBER.matcher(text);
         while (member.find()) {
             members.put(member.group(1), member.group(2));
+        }
+        if (!NAMES.containsAll(members.keySet()) || !member.replaceAll("").isBlank()) {
+            throw new IllegalArgumentException("no histogram: " + text);
         }
         Histogram.Shape shape =
                 new Histogram.Shape(
                         (int) number(members, "schema"),
                         number(members, "z_bucket_w"),
                         numbers(members.getOrDefault("custom_values", "[]")));
-        return new Histogram(
-                shape,
-                number(members, "count"),
-                number(members, "sum"),
-                number(members, "z_bucket"),
-                buckets(members, "buckets", "offset"),
-                buckets(members, "n_buckets", "n_offset"),
-                members.getOrDefault("counter_reset_hint", "").equals("gauge"));
+        Histogram histogram =
+                new Histogram(
+                        shape,
+                        number(members, "count"),
+                        number(members, "sum"),
+                        number(members, "z_bucket"),
+                        buckets(members, "buckets", "offset"),
+                        buckets(members, "n_buckets", "n_offset"),
+                        members.getOrDefault("counter_reset_hint", "").equals("gauge"));
+        return new HistogramNotation(histogram, members.containsKey("counter_reset_hint"));
     }
 
     private static double number(Map<String, String> members, String name) {
-        return Double.parseDouble(members.getOrDefault(name, "0"));
+        return SeriesNotation.number(members.getOrDefault(name, "0"));
     }
 
     private static List<Double> numbers(String list) {
         List<Double> numbers = new ArrayList<>();
         for (String word : list.replaceAll("[\\[\\]]", "").strip().split("\\s+", -1)) {
             if (!word.isEmpty()) {
-                numbers.add(Double.valueOf(word));
+                numbers.add(SeriesNotation.number(word));
             }
         }
         return numbers;
@@ -57,10 +71,11 @@ final class HistogramNotation {
         return BucketCounts.of(counts);
     }
 
-    /** Whether two histograms are equal except for rounding. */
-    static boolean isNear(Histogram expected, Histogram found) {
-        return expected.shape().schema() == found.shape().schema()
-                && expected.shape().bounds().equals(found.shape().bounds())
+    /** Whether a histogram is this one except for rounding. */
+    boolean matches(Histogram found) {
+        Histogram expected = histogram;
+        return expected.shape().equals(found.shape())
+                && (!hasHint || expected.isGauge() == found.isGauge())
                 && isNear(expected.count(), found.count())
                 && isNear(expected.sum(), found.sum())
                 && isNear(expected.zeros(), found.zeros())
@@ -79,6 +94,6 @@ final class HistogramNotation {
     }
 
     private static boolean isNear(double expected, double found) {
-        return Math.abs(expected - found) <= 1e-6 * Math.max(1, Math.abs(expected));
+        return SeriesNotation.isNear(expected, found);
     }
 }

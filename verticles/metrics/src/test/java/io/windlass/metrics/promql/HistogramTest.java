@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class HistogramTest {
     private static Histogram of(String text) {
-        return HistogramNotation.parse(text);
+        return HistogramNotation.parse(text).histogram();
     }
 
     @Test

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -21,42 +20,6 @@ final class MemorySource implements SampleSource {
     void put(Labels labels, long timeMillis, Histogram histogram) {
         histograms.add(histogram);
         put(labels, timeMillis, Series.mark(histograms.size() - 1));
-    }
-
-    /** Adds a native histogram with the same bounds for each classic one. */
-    void joinBuckets() {
-        Map<Labels, TreeMap<Long, TreeMap<Double, Double>>> classic = new TreeMap<>();
-        samples.forEach(
-                (labels, all) -> {
-                    String name = labels.metric().replace("_bucket", "");
-                    Labels whole = labels.with("le", "").with(Labels.METRIC, name);
-                    double upper = Numbers.parse(labels.get("le"));
-                    all.forEach(
-                            (time, count) ->
-                                    classic.computeIfAbsent(whole, first -> new TreeMap<>())
-                                            .computeIfAbsent(time, first -> new TreeMap<>())
-                                            .put(upper, count));
-                });
-        classic.forEach(
-                (labels, all) -> all.forEach((time, counts) -> put(labels, time, joined(counts))));
-    }
-
-    private static Histogram joined(SortedMap<Double, Double> cumulative) {
-        TreeMap<Integer, Double> counts = new TreeMap<>();
-        double below = 0;
-        for (double count : cumulative.values()) {
-            counts.put(counts.size(), count - below);
-            below = count;
-        }
-        List<Double> bounds = List.copyOf(cumulative.headMap(Double.POSITIVE_INFINITY).keySet());
-        return new Histogram(
-                new Histogram.Shape(Histogram.Shape.CUSTOM, 0, bounds),
-                below,
-                0,
-                0,
-                BucketCounts.of(counts),
-                BucketCounts.NONE,
-                false);
     }
 
     void clear() {

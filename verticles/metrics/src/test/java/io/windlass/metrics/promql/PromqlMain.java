@@ -7,9 +7,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** {@code scripts/promql}. Exit codes: 0 all queries passed, 1 some did not, 2 wrong arguments. */
+/**
+ * {@code scripts/promql}. Exit codes: 0 all queries without a feature flag passed, 1 some did not,
+ * 2 wrong arguments.
+ */
 public final class PromqlMain {
 
     private PromqlMain() {}
@@ -27,24 +32,35 @@ public final class PromqlMain {
         try (Stream<Path> found = Files.list(folder)) {
             files = found.filter(file -> file.toString().endsWith(".test")).sorted().toList();
         }
-        List<TestFile.Failure> failures = new ArrayList<>();
-        int evaluations = 0;
+        List<TestFile.Outcome> all = new ArrayList<>();
         for (Path file : files) {
-            TestFile test = TestFile.run(file);
-            failures.addAll(test.failures());
-            evaluations += test.evaluations();
+            all.addAll(TestFile.run(file));
         }
-        for (TestFile.Failure failure : failures) {
-            out.printf("%s: %s%n", failure.place(), failure.query());
-            out.printf("    %s%n", failure.reason());
+        Map<String, Integer> flags = new TreeMap<>();
+        List<TestFile.Outcome> failures = new ArrayList<>();
+        for (TestFile.Outcome one : all) {
+            if (one.flag().isPresent()) {
+                flags.merge(one.flag().get(), 1, Integer::sum);
+                out.printf("%s: flagged %s: %s%n", one.place(), one.flag().get(), one.query());
+            } else if (one.fault().isPresent()) {
+                failures.add(one);
+            }
         }
+        for (TestFile.Outcome one : failures) {
+            out.printf("%s: %s%n    %s%n", one.place(), one.query(), one.fault().orElseThrow());
+        }
+        flags.forEach((flag, count) -> out.printf(Locale.ROOT, "behind %s: %d%n", flag, count));
+        int flagged = flags.values().stream().mapToInt(Integer::intValue).sum();
+        int queries = all.size() - flagged;
+        int passed = queries - failures.size();
         out.printf(
                 Locale.ROOT,
-                "queries=%d passed=%d share=%.1f%% failed=%d%n",
-                evaluations,
-                evaluations - failures.size(),
-                100.0 * (evaluations - failures.size()) / Math.max(1, evaluations),
-                failures.size());
-        return failures.isEmpty();
+                "queries=%d passed=%d share=%.1f%% failed=%d flagged=%d%n",
+                queries,
+                passed,
+                Math.floor(1000.0 * passed / Math.max(1, queries)) / 10,
+                failures.size(),
+                flagged);
+        return queries > 0 && failures.isEmpty();
     }
 }

@@ -20,6 +20,9 @@ class QueryFormatTest {
                     (-a offset -60 @ 5)[1h:] | (-a @ 5.000 offset -1m)[1h:]
                     topk without()(3,a) | topk without () (3, a)
                     {"a.b","c.d"!="e"} | {"c.d"!="e",__name__="a.b"}
+                    a[2*(90s+STEP())] | a[2 * (1m30s + step())]
+                    a offset-min_of(1,2) | a offset -min_of(1, 2)
+                    a</1+2 | a </ 1 + 2
                     a-120m<inf | a - 2h < Inf
                     """)
     void aShortQueryTakesOneLine(String query, String formatted) {

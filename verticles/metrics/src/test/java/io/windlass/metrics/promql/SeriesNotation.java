@@ -12,10 +12,12 @@ import java.util.regex.Pattern;
  * @param values one value for each step; nothing where there is none
  * @param histograms that values mark
  */
-record SeriesNotation(Labels labels, List<Optional<Double>> values, List<Histogram> histograms) {
+record SeriesNotation(
+        Labels labels, List<Optional<Double>> values, List<HistogramNotation> histograms) {
 
+    private static final double TOLERANCE = 1e-6;
     private static final Pattern HISTOGRAM =
-            Pattern.compile("\\{\\{(.*?)}}(?:\\s*\\+\\s*\\{\\{(.*?)}})?(?:x(\\d+))?");
+            Pattern.compile("\\{\\{(.*?)}}(?:([-+])\\{\\{(.*?)}})?(?:x(\\d+))?");
     private static final Pattern REPEATED =
             Pattern.compile(
                     "(_|stale|[-+]?[0-9.]+(?:[eE][-+]?\\d+)?|[-+]?[iI]nf|[nN]a[nN])"
@@ -25,7 +27,7 @@ record SeriesNotation(Labels labels, List<Optional<Double>> values, List<Histogr
         int end = endOfLabels(line);
         Labels labels = labels(line.substring(0, end).strip());
         String values = line.substring(end).strip();
-        List<Histogram> histograms = new ArrayList<>();
+        List<HistogramNotation> histograms = new ArrayList<>();
         List<Optional<Double>> parsed = new ArrayList<>();
         for (String word : withoutHistograms(values, histograms).split("\\s+", -1)) {
             if (!word.isEmpty()) {
@@ -39,25 +41,31 @@ record SeriesNotation(Labels labels, List<Optional<Double>> values, List<Histogr
      * Puts words in place of histograms: {@code {{...}}x3} stands for four of them, and {@code
      * {{...}}+{{...}}x3} for one to which another is added three times.
      */
-    private static String withoutHistograms(String values, List<Histogram> histograms) {
+    private static String withoutHistograms(String values, List<HistogramNotation> histograms) {
         return HISTOGRAM
                 .matcher(values)
                 .replaceAll(
                         found -> {
-                            Histogram next = HistogramNotation.parse(found.group(1));
+                            HistogramNotation next = HistogramNotation.parse(found.group(1));
                             int more =
-                                    found.group(3) == null ? 0 : Integer.parseInt(found.group(3));
+                                    found.group(4) == null ? 0 : Integer.parseInt(found.group(4));
                             StringBuilder words = new StringBuilder();
                             for (int i = 0; i <= more; i++) {
                                 words.append(" histogram").append(histograms.size()).append(' ');
                                 histograms.add(next);
                                 if (found.group(2) != null) {
-                                    Histogram step = HistogramNotation.parse(found.group(2));
-                                    next = next.plus(step, 1).orElseThrow();
+                                    next = plus(next, found.group(2), found.group(3));
                                 }
                             }
                             return words.toString();
                         });
+    }
+
+    private static HistogramNotation plus(HistogramNotation one, String sign, String step) {
+        Histogram added = HistogramNotation.parse(step).histogram();
+        return new HistogramNotation(
+                one.histogram().plus(added, sign.equals("+") ? 1 : -1).orElseThrow(),
+                one.hasHint());
     }
 
     private static int endOfLabels(String line) {
@@ -118,7 +126,21 @@ record SeriesNotation(Labels labels, List<Optional<Double>> values, List<Histogr
         return switch (word) {
             case "_" -> Optional.empty();
             case "stale" -> Optional.of(Double.longBitsToDouble(Series.STALE));
-            default -> Optional.of(Numbers.parse(word));
+            default -> Optional.of(number(word));
         };
+    }
+
+    static double number(String word) {
+        if (!Numbers.isNumber(word)) {
+            throw new IllegalArgumentException("no number: " + word);
+        }
+        return Numbers.parse(word);
+    }
+
+    static boolean isNear(double expected, double value) {
+        if (!Double.isFinite(expected) || expected == value) {
+            return Double.compare(expected, value) == 0 || expected == value;
+        }
+        return Math.abs(expected - value) / (Math.abs(expected) + Math.abs(value)) < TOLERANCE;
     }
 }
