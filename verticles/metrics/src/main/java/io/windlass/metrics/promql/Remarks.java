@@ -82,9 +82,11 @@ final class Remarks {
 
     /** Warns of the values of a quantile's parameter that do not lie between 0 and 1. */
     void checkQuantiles(double[] shares, int position) {
-        for (int i = 0; i < shares.length && warnings.omitted.size() < COUNTED_MAX; i++) {
+        int warned = 0;
+        for (int i = 0; i < shares.length && warned < COUNTED_MAX; i++) {
             boolean isRepeated = i > 0 && Double.compare(shares[i], shares[i - 1]) == 0;
             if (!isRepeated && !Quantiles.isShare(shares[i])) {
+                warned++;
                 warn(
                         "quantile value should be between 0 and 1, got "
                                 + Numbers.general(shares[i]),
