@@ -10,6 +10,8 @@ import io.windlass.metrics.tsdb.SampleStores;
 import io.windlass.metrics.tsdb.WireException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The samples of all tenants, as rules read and write them. */
 record RuleSamples(SampleStores stores) {
@@ -29,13 +31,20 @@ record RuleSamples(SampleStores stores) {
                 SampleStore store = stores.of(tenant);
                 store.checkRoom();
                 SampleBatch batch = store.batch();
+                List<String> faults = new ArrayList<>();
                 samples.forEach(
                         (labels, value) -> {
-                            batch.series(labels);
-                            batch.add(time, value);
+                            try {
+                                batch.series(labels);
+                                batch.add(time, value);
+                            } catch (WireException malformed) {
+                                batch.refuse();
+                                faults.add(malformed.getMessage());
+                            }
                         });
                 if (store.add(batch).refused() > 0) {
-                    throw QueryException.execution(store.cardinality().refusal());
+                    throw QueryException.execution(
+                            faults.isEmpty() ? store.cardinality().refusal() : faults.get(0));
                 }
             } catch (WireException | NoRoomException | IOException refused) {
                 throw QueryException.execution(refused.getMessage());

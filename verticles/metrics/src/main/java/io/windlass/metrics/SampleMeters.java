@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.remote.SampleForwarding;
 import io.windlass.metrics.remote.SampleHolding;
+import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.util.Optional;
@@ -38,6 +39,12 @@ final class SampleMeters {
                 .register(registry);
         FunctionCounter.builder("windlass.samples.refused", write, RemoteWrite::refused)
                 .description("Samples refused from remote_write and topics")
+                .register(registry);
+        FunctionCounter.builder(
+                        "windlass.samples.of.refused.series",
+                        stores.room(),
+                        SampleRoom::refusedSamples)
+                .description("Samples from any source whose series was malformed or beyond a limit")
                 .register(registry);
         forwarding.ifPresent(this::register);
     }

@@ -67,6 +67,11 @@ public final class SampleBatch {
         }
     }
 
+    /** Counts a series that cannot be stored as one refused sample. */
+    public void refuse() {
+        refused++;
+    }
+
     /** Encodes labels for {@link #series(byte[], int, int)}. */
     public static byte[] key(Labels labels) {
         SeriesKey key = SeriesKey.of(labels);

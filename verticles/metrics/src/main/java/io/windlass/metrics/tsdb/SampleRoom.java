@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -29,6 +30,8 @@ public final class SampleRoom {
     private static final int SERIES_BYTES = 2_048;
 
     private static final String ADVICE = ": delete series, shorten the retention, or make room";
+
+    final LongAdder refused = new LongAdder();
 
     private final MemoryPool all;
     private final MemoryPool labels;
@@ -110,6 +113,11 @@ public final class SampleRoom {
     public Optional<String> refusal() {
         return diskRefusal()
                 .or(() -> stores.stream().flatMap(head -> head.refusal().stream()).findAny());
+    }
+
+    /** The number of samples whose series was malformed or beyond a limit. */
+    public long refusedSamples() {
+        return refused.sum();
     }
 
     /** The reason why new series are refused for lack of memory; empty if they are taken. */

@@ -178,6 +178,7 @@ public final class SampleStore implements SampleSource, Closeable {
             }
         }
         int repeated = all - outside - refused - batch.size();
+        room.refused.add(refused + batch.refused());
         return new SampleBatch.Outcome(batch.size(), repeated, outside, refused + batch.refused());
     }
 

@@ -1,6 +1,8 @@
 package io.windlass.metrics.tsdb;
 
 import io.windlass.metrics.tsdb.SampleBatch.Outcome;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -44,7 +46,14 @@ public final class WriteRequest {
      * @throws WireException if the message is malformed
      */
     public static void read(byte[] message, SampleBatch batch, Consumer<WireReader> metadata) {
-        read(message, batch, metadata, () -> {});
+        read(
+                message,
+                batch,
+                metadata,
+                () -> {},
+                fault -> {
+                    throw fault;
+                });
     }
 
     /**
@@ -52,6 +61,7 @@ public final class WriteRequest {
      * the slices in front of its fault.
      *
      * @return the sum of the outcomes
+     * @throws WireException also for a malformed series, after all others are stored
      */
     public static Outcome store(
             byte[] message,
@@ -59,6 +69,7 @@ public final class WriteRequest {
             Consumer<WireReader> metadata,
             Function<SampleBatch, Outcome> store) {
         Outcome[] all = {Outcome.NONE};
+        List<WireException> first = new ArrayList<>();
         read(
                 message,
                 batch,
@@ -68,17 +79,36 @@ public final class WriteRequest {
                         all[0] = all[0].plus(store.apply(batch));
                         batch.reset();
                     }
+                },
+                fault -> {
+                    batch.refuse();
+                    if (first.isEmpty()) {
+                        first.add(fault);
+                    }
                 });
-        return all[0].plus(store.apply(batch));
+        Outcome outcome = all[0].plus(store.apply(batch));
+        if (!first.isEmpty()) {
+            throw first.get(0);
+        }
+        return outcome;
     }
 
     private static void read(
-            byte[] message, SampleBatch batch, Consumer<WireReader> metadata, Runnable onSample) {
+            byte[] message,
+            SampleBatch batch,
+            Consumer<WireReader> metadata,
+            Runnable onSample,
+            Consumer<WireException> onBadSeries) {
         WireReader in = new WireReader(message, 0, message.length);
         while (in.hasNext()) {
             int tag = in.tag();
             if (tag == SERIES) {
-                series(message, in.message(), batch, onSample);
+                WireReader series = in.message();
+                try {
+                    series(message, series, batch, onSample);
+                } catch (WireException fault) {
+                    onBadSeries.accept(fault);
+                }
             } else if (tag == METADATA) {
                 metadata.accept(in.message());
             } else if (tag == SYMBOL || tag == SERIES_2) {
