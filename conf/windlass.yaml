@@ -5,7 +5,7 @@
 http:
   host: 127.0.0.1   # the address of all client ports; without API keys a node listens on loopback only
   port: 8080        # the HTTP port; 0: any free port
-  url: ""           # the address that buyers' browsers reach the node by, such as https://pay.example;
+  url: ""           # the node's address for buyers and in links of alerts, such as https://pay.example;
                     # empty: the one that it listens on
   loops: 0          # dedicated event loops for HTTP; 0: one for each spare processor, or else HTTP
                     # shares the loops of the partitions
@@ -110,13 +110,22 @@ metrics:
     topic: ""       # a topic of kafka.servers that samples are read from; empty: disabled
 
 smtp:
-  host: ""          # a mail relay for alerts, which needs no login; empty: disabled
+  host: ""          # a mail relay for alerts; empty: disabled
   port: 25          # the port of the relay
   from: windlass@localhost   # the sender of alerts by mail
+  user: ""          # the login at the relay; empty: none
+  password: ""      # the password of that login
+  tls: auto         # starttls, implicit or none; auto: implicit on port 465, starttls with a login or an
+                    # authority, else STARTTLS with any certificate if the relay offers it
+  authority: ""     # a PEM file with the relay's own certificate or its authority; empty: the usual ones
+  verify: true      # false: take any certificate of the relay
+  hello: localhost  # the name that the node greets the relay with
 
 phone:
-  url: ""           # a voice provider for alerts, which calls when JSON is posted to it; empty: disabled
-  token: ""         # the bearer token for that provider
+  url: ""           # a voice provider for alerts, which calls when JSON is posted to it; with phone.account,
+                    # the address of Twilio's API if it is not https://api.twilio.com
+  account: ""       # the account SID at Twilio, which then makes the calls
+  token: ""         # the auth token of that account, or the bearer token for the other provider
   from: ""          # the number that calls come from
 
 friends:            # nearby friends

@@ -12,7 +12,7 @@ import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.raft.RaftSettings;
 import io.windlass.kernel.raft.ReplicaPlacement;
-import io.windlass.metrics.alerting.NotifierSettings;
+import io.windlass.metrics.alerting.notify.NotifierSettings;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import java.io.IOException;
@@ -109,7 +109,7 @@ public record NodeConfig(
                 FriendsConfig.of(settings),
                 MetricsConfig.of(settings),
                 PaymentConfig.of(settings),
-                NotifierConfig.of(settings),
+                NotifierConfig.of(settings, http.settings()),
                 AccessConfig.of(settings, counts, http.isPrivate()),
                 systems,
                 memory,

@@ -97,6 +97,7 @@ public final class NodeMetrics {
                                 alerts,
                                 config.metrics().topics(vertx, calls, nodes.node())));
         metrics.register(registry);
+        alerts.register(registry);
     }
 
     /** Returns {@code http} with the metrics and alerting routes added. */

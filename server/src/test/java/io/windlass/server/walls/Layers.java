@@ -36,7 +36,7 @@ final class Layers {
                     // The server configures metrics, and connects it with the log and the other
                     // nodes.
                     "metrics.alerting.Entries",
-                    "metrics.alerting.NotifierSettings",
+                    "metrics.alerting.notify.NotifierSettings",
                     "metrics.alertstore.AlertsFeature",
                     "metrics.ingest.KafkaSamples",
                     "metrics.ingest.QueueSamples",

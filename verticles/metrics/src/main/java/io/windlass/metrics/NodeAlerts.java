@@ -1,5 +1,6 @@
 package io.windlass.metrics;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.edge.access.Callers;
@@ -10,10 +11,10 @@ import io.windlass.kernel.effect.RoundCall;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.AlertRounds;
 import io.windlass.metrics.alerting.Entries;
-import io.windlass.metrics.alerting.NotifierSettings;
 import io.windlass.metrics.alerting.SampleSink;
 import io.windlass.metrics.alerting.Samples;
 import io.windlass.metrics.alerting.ScrapeNotes;
+import io.windlass.metrics.alerting.notify.NotifierSettings;
 import io.windlass.metrics.api.AlertHandlers;
 import io.windlass.metrics.api.ApiForwarder;
 import io.windlass.metrics.api.ApiHandler;
@@ -69,6 +70,11 @@ public final class NodeAlerts implements Samples {
     @Override
     public void scrape(int tenant, Map<String, String> jobs) {
         led.told(tenant, jobs);
+    }
+
+    /** Registers the meters of alerting. */
+    public void register(MeterRegistry registry) {
+        rounds.notificationMeters().register(registry);
     }
 
     /** Stops evaluating rules. */

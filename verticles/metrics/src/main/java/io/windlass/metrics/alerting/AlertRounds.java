@@ -8,6 +8,10 @@ import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.effect.RoundCall;
 import io.windlass.metrics.alerting.Alert.State;
+import io.windlass.metrics.alerting.notify.Notification;
+import io.windlass.metrics.alerting.notify.NotificationMeters;
+import io.windlass.metrics.alerting.notify.NotificationSender;
+import io.windlass.metrics.alerting.notify.NotifierSettings;
 import io.windlass.metrics.promql.QueryException;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +64,7 @@ public final class AlertRounds {
         this.entries = entries;
         this.samples = samples;
         this.outside = outside;
-        this.courier = new NotificationSender(vertx, outside, ways);
+        this.courier = new NotificationSender(outside, ways);
         this.deliveries = new Deliveries(vertx, entries, courier);
     }
 
@@ -74,6 +78,10 @@ public final class AlertRounds {
 
     Outside outside() {
         return outside;
+    }
+
+    public NotificationMeters notificationMeters() {
+        return deliveries.meters();
     }
 
     NotificationSender courier() {
@@ -136,7 +144,8 @@ public final class AlertRounds {
         markers(tenant).retain(sources(board), now);
         settle(board, now);
         new Announcements(board, now).run();
-        new Dispatcher(board, now).run();
+        new Dispatcher(board, now, courier.settings().externalUrl(), entries.isFormat3(tenant))
+                .run();
         endEscalations(board, now);
         if (!board.changes().isEmpty()) {
             Optional<Long> version =

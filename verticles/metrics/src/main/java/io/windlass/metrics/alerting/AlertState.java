@@ -1,6 +1,9 @@
 package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.alerting.Entries.Snapshot;
+import io.windlass.metrics.alerting.notify.Notification;
+import io.windlass.metrics.alerting.notify.Receiver;
+import io.windlass.metrics.alerting.notify.Receivers;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
@@ -53,7 +56,8 @@ final class AlertState {
                         (name, text) -> RuleFile.stored(file(name), text))
                 .values()
                 .forEach(group -> rules.put(group.key(), group));
-        this.receivers = read(snapshot, Kind.RECEIVER, (name, text) -> Receiver.parse(text));
+        Receivers reader = new Receivers(snapshot.of(Kind.TEMPLATE));
+        this.receivers = read(snapshot, Kind.RECEIVER, (name, text) -> reader.parse(text));
         this.routes = read(snapshot, Kind.ROUTE, (name, text) -> AlertRoute.parse(text));
         this.inhibitions = read(snapshot, Kind.INHIBITION, (name, text) -> Inhibition.parse(text));
         this.silences =

@@ -1,6 +1,7 @@
 package io.windlass.metrics.alerting;
 
-import io.windlass.metrics.alerting.Notification.Way;
+import io.windlass.metrics.alerting.notify.Notification;
+import io.windlass.metrics.alerting.notify.Notification.Way;
 import io.windlass.metrics.config.Json;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,18 +5,27 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.windlass.base.wire.Urls;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.effect.CallResult;
+import io.windlass.metrics.alerting.notify.LongBodies;
+import io.windlass.metrics.alerting.notify.Notification;
+import io.windlass.metrics.alerting.notify.Notification.Way;
+import io.windlass.metrics.alerting.notify.NotificationMeters;
+import io.windlass.metrics.alerting.notify.NotificationSender;
+import io.windlass.metrics.alerting.notify.NotificationSender.Sent;
+import io.windlass.metrics.alerting.notify.Receiver;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +41,10 @@ final class Deliveries {
 
     private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
     private static final int SENDING_MAX = 100;
+
+    /** Long bodies wait while this much is on its way. */
+    private static final long SENDING_CHARS_MAX = 8 << 20;
+
     private static final long REMOVAL_PAUSE_MILLIS = 250;
     private static final int REMOVAL_ATTEMPTS_MAX = 2_400;
     private static final long STOP_SECONDS = 5;
@@ -39,6 +52,8 @@ final class Deliveries {
     private final Vertx vertx;
     private final Entries entries;
     private final NotificationSender sender;
+    private final NotificationMeters meters = new NotificationMeters();
+    private final AtomicLong sendingChars = new AtomicLong();
 
     /** The attempts whose outcome is not logged yet, by tenant and message id. */
     private final Map<String, Future<Void>> sending = new ConcurrentHashMap<>();
@@ -60,14 +75,9 @@ final class Deliveries {
      * @param now the time of the attempts; slow rules make it much later
      */
     void send(int tenant, AlertState board, long roundAt, long now) {
+        removeOrphans(tenant, board);
         List<Notification> due =
-                board.messages.values().stream()
-                        .filter(message -> message.nextAt() <= roundAt)
-                        .filter(message -> !sending.containsKey(key(tenant, message)))
-                        .filter(message -> !held.contains(key(tenant, message)))
-                        .limit(Math.max(0, SENDING_MAX - sending.size()))
-                        .map(message -> message.again(now))
-                        .toList();
+                due(tenant, board, roundAt).stream().map(one -> one.again(now)).toList();
         List<Notification> logged = new ArrayList<>();
         for (int i = 0; i < due.size(); i += Entries.AT_ONCE) {
             List<Notification> some = due.subList(i, Math.min(due.size(), i + Entries.AT_ONCE));
@@ -83,31 +93,106 @@ final class Deliveries {
             board.committed(version.get());
             logged.addAll(some);
         }
-        logged.forEach(message -> attempt(tenant, message, now));
+        logged.forEach(message -> attempt(tenant, board, message, now));
+    }
+
+    /** The messages to attempt. A storm has an event for each alert, so events come last. */
+    private List<Notification> due(int tenant, AlertState board, long roundAt) {
+        List<Notification> waiting =
+                board.messages.values().stream()
+                        .filter(message -> message.way() != Way.PART)
+                        .sorted(
+                                Comparator.comparing((Notification one) -> one.way() == Way.EVENT)
+                                        .thenComparingLong(Notification::firstAt))
+                        .toList();
+        Map<List<Object>, Long> oldest = new HashMap<>();
+        List<Notification> due = new ArrayList<>();
+        long chars = sendingChars.get();
+        for (Notification message : waiting) {
+            if (due.size() + sending.size() >= SENDING_MAX) {
+                break;
+            }
+            boolean isNext =
+                    oldest.computeIfAbsent(lane(message), first -> message.firstAt())
+                            == message.firstAt();
+            boolean isBusy =
+                    sending.containsKey(key(tenant, message))
+                            || held.contains(key(tenant, message));
+            boolean hasRoom =
+                    message.parts() == null || chars + message.chars() <= SENDING_CHARS_MAX;
+            if (isNext && !isBusy && hasRoom && message.nextAt() <= roundAt) {
+                due.add(message);
+                chars += message.chars();
+            }
+        }
+        return due;
+    }
+
+    /**
+     * Names the messages that keep their order: a trigger that is retried after its resolution
+     * would open an incident for ever.
+     */
+    private static List<Object> lane(Notification message) {
+        if (message.group().isEmpty() || message.way() == Way.PHONE) {
+            return List.of(message.id());
+        }
+        String place = message.integration() == null ? message.to() : message.integration();
+        return List.of(message.receiver(), message.group(), place);
+    }
+
+    /** Removes the parts whose message has been delivered, or was never logged. */
+    private void removeOrphans(int tenant, AlertState board) {
+        List<Change> changes =
+                board.messages.values().stream()
+                        .filter(message -> LongBodies.isOrphan(message, board.messages))
+                        .map(part -> new Change(Kind.MESSAGE, part.id(), ""))
+                        .toList();
+        if (!changes.isEmpty()) {
+            entries.change(tenant, Optional.of(board.version()), changes)
+                    .ifPresent(
+                            version -> {
+                                changes.forEach(change -> board.messages.remove(change.name()));
+                                board.committed(version);
+                            });
+        }
+    }
+
+    NotificationMeters meters() {
+        return meters;
     }
 
     private static String key(int tenant, Notification message) {
         return tenant + "/" + message.id();
     }
 
-    private void attempt(int tenant, Notification message, long now) {
+    private void attempt(int tenant, AlertState board, Notification message, long now) {
         Promise<Void> done = Promise.promise();
         sending.put(key(tenant, message), done.future());
+        sendingChars.addAndGet(message.chars());
         Runnable finish =
                 () -> {
+                    sendingChars.addAndGet(-message.chars());
                     sending.remove(key(tenant, message));
                     done.complete();
                 };
+        Receiver receiver = board.receivers.get(message.receiver());
         try {
-            sender.send(tenant, message, now, result -> sent(tenant, message, result, finish));
+            sender.send(
+                    tenant,
+                    message,
+                    board.messages,
+                    receiver,
+                    now,
+                    result -> sent(tenant, message, result, finish));
         } catch (RuntimeException unsendable) {
-            sent(tenant, message, CallResult.failed(unsendable.toString()), finish);
+            sent(tenant, message, Sent.failed(unsendable.toString()), finish);
         }
     }
 
-    private void sent(int tenant, Notification message, CallResult result, Runnable finish) {
-        boolean isOver = result.isSuccess() || result.isRefusal() || message.isGivenUp();
-        if (!result.isSuccess()) {
+    private void sent(int tenant, Notification message, Sent result, Runnable finish) {
+        boolean isOver = result.isDelivered() || result.isRefused() || message.isGivenUp();
+        meters.count(message.way().word(), result.isDelivered(), isOver);
+        if (!result.isDelivered()) {
             LOG.warn(
                     "{} to {} of receiver {} {}: {}",
                     message.way(),

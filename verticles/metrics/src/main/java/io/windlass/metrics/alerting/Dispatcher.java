@@ -1,6 +1,10 @@
 package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.alerting.Alert.State;
+import io.windlass.metrics.alerting.notify.AlertGroup;
+import io.windlass.metrics.alerting.notify.GroupedAlert;
+import io.windlass.metrics.alerting.notify.Notification;
+import io.windlass.metrics.alerting.notify.Receiver;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matcher;
 import java.util.ArrayList;
@@ -10,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Decides which alert groups are due for a notification. */
 final class Dispatcher {
@@ -20,6 +25,8 @@ final class Dispatcher {
     private final AlertState board;
     private final long now;
     private final Muting muting;
+    private final String externalUrl;
+    private final boolean isFormat3;
 
     /**
      * A group with its alerts: those that fire, and those that have ended since the last message.
@@ -27,7 +34,9 @@ final class Dispatcher {
     private record Group(
             AlertRoute route, NotifiedGroup notice, List<Alert> firing, List<Alert> resolved) {}
 
-    Dispatcher(AlertState board, long now) {
+    Dispatcher(AlertState board, long now, String externalUrl, boolean isFormat3) {
+        this.externalUrl = externalUrl;
+        this.isFormat3 = isFormat3;
         this.board = board;
         this.now = now;
         this.muting = new Muting(board, now);
@@ -116,16 +125,43 @@ final class Dispatcher {
                         group.firing().stream().limit(FOLLOWED_MAX).map(Alert::key).toList(),
                         now,
                         before.count() + 1);
-        NotificationContent news =
-                new NotificationContent(
-                        group.route().receiver(), after, group.firing(), group.resolved(), now);
-        List<Notification> messages = receiver == null ? List.of() : news.messages(receiver);
+        AlertGroup news = news(group, after);
+        List<Notification> messages = new ArrayList<>();
+        if (receiver != null) {
+            receiver.integrations().forEach(one -> messages.addAll(one.notifications(news)));
+        }
         if (!board.hasRoom(after, messages)) {
             return;
         }
         messages.forEach(board::note);
         board.note(after);
         group.resolved().forEach(this::told);
+    }
+
+    private AlertGroup news(Group group, NotifiedGroup notice) {
+        List<Alert> all =
+                Stream.concat(group.firing().stream(), group.resolved().stream()).toList();
+        return new AlertGroup(
+                group.route().receiver(),
+                notice.key(),
+                notice.route() + ":" + notice.key(),
+                notice.labels(),
+                all.stream().map(Dispatcher::grouped).toList(),
+                all.get(0).firedAt() + "/" + notice.count(),
+                externalUrl,
+                now,
+                isFormat3);
+    }
+
+    private static GroupedAlert grouped(Alert alert) {
+        return new GroupedAlert(
+                alert.labels(),
+                alert.annotations(),
+                alert.firing(),
+                alert.activeAt(),
+                alert.endsAt(),
+                "",
+                alert.value());
     }
 
     /** An alert that has ended stays for other routes; it is forgotten when its time is over. */

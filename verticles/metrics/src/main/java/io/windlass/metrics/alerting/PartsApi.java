@@ -3,7 +3,6 @@ package io.windlass.metrics.alerting;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.base.wire.Urls;
-import io.windlass.kernel.effect.CallResult;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
@@ -12,12 +11,8 @@ import io.windlass.metrics.config.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -26,18 +21,10 @@ public final class PartsApi {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
-    private static final long TEST_SECONDS = 30;
-
-    private final AlertRounds rounds;
     private final Entries entries;
 
     public PartsApi(AlertRounds rounds) {
-        this.rounds = rounds;
         this.entries = rounds.entries();
-    }
-
-    public AlertResponse putReceiver(AlertRequest query) {
-        return put(query, Kind.RECEIVER, Receiver::parse);
     }
 
     public AlertResponse putInhibition(AlertRequest query) {
@@ -58,13 +45,19 @@ public final class PartsApi {
                 });
     }
 
-    private AlertResponse put(AlertRequest query, Kind kind, Function<String, Object> parser) {
+    /** The body of a request that puts a part. */
+    static ObjectNode body(AlertRequest query) {
         checkName(query.name());
         // The name is in the path, and what was read from the list of parts has it too.
         ObjectNode body = (ObjectNode) Json.tree(query.body());
         if (body.path("name").asText("").equals(query.name())) {
             body.remove("name");
         }
+        return body;
+    }
+
+    private AlertResponse put(AlertRequest query, Kind kind, Function<String, Object> parser) {
+        ObjectNode body = body(query);
         Object part = parser.apply(Json.write(body));
         Json.checkMembers(body, part.getClass());
         String text = Json.write(part);
@@ -73,14 +66,14 @@ public final class PartsApi {
         return shown(query.name(), text);
     }
 
-    private static void checkName(String name) {
+    static void checkName(String name) {
         if (!NAME.matcher(name).matches()) {
             throw AlertingException.invalid(
                     "the name must have 1 to 64 letters, digits, dots, hyphens or underscores");
         }
     }
 
-    private static void checkSize(String text) {
+    static void checkSize(String text) {
         if (text.length() > Entry.TEXT_CHARS_MAX) {
             throw AlertingException.invalid(
                     "the definition has more than "
@@ -93,24 +86,17 @@ public final class PartsApi {
         return AlertResponse.ok(withName(name, text));
     }
 
-    /** A part with its name first. Secrets and passwords are never told. */
+    /** A part with its name first. Passwords are never told. */
     private static JsonNode withName(String name, String text) {
         ObjectNode node = Json.MAPPER.createObjectNode().put("name", name);
         Json.tree(Urls.masked(text))
                 .properties()
                 .forEach(one -> node.set(one.getKey(), one.getValue()));
-        if (node.get("webhook") instanceof ObjectNode webhook) {
-            webhook.remove("secret");
-        }
         return node;
     }
 
     private Map<String, String> of(AlertRequest query, Kind kind) {
         return entries.load(query.tenant()).of(kind);
-    }
-
-    public AlertResponse receivers(AlertRequest query) {
-        return all(query, Kind.RECEIVER, "receivers");
     }
 
     public AlertResponse routes(AlertRequest query) {
@@ -135,6 +121,10 @@ public final class PartsApi {
             }
         }
         return remove(query, Kind.RECEIVER);
+    }
+
+    public AlertResponse removeTemplate(AlertRequest query) {
+        return remove(query, Kind.TEMPLATE);
     }
 
     public AlertResponse removeRoute(AlertRequest query) {
@@ -196,68 +186,5 @@ public final class PartsApi {
         }
         submit(query, commands);
         return AlertResponse.ok(Map.of("name", query.name(), "removed", true));
-    }
-
-    /** Sends a test message to each address of a receiver, and reports the results. */
-    public AlertResponse testReceiver(AlertRequest query) {
-        String text = of(query, Kind.RECEIVER).get(query.name());
-        if (text == null) {
-            throw AlertingException.unknown("there is no receiver with this name");
-        }
-        long now = System.currentTimeMillis();
-        Map<String, String> labels = Map.of("alertname", "Test");
-        Map<String, String> annotations = Map.of("summary", "This is a test of " + query.name());
-        Alert alert =
-                new Alert(
-                        "", labels, annotations, "1", Alert.State.FIRING, now, now, 0, now, false);
-        NotifiedGroup notice = new NotifiedGroup("test", labels, List.of(), now, 1);
-        Receiver receiver = Receiver.parse(text);
-        NotificationContent news =
-                new NotificationContent(query.name(), notice, List.of(alert), List.of(), now);
-        List<CompletableFuture<Trial>> trials = new ArrayList<>();
-        for (Notification message : news.messages(receiver)) {
-            String way = message.way().name().toLowerCase(Locale.ROOT);
-            trials.add(
-                    trial(
-                            way,
-                            message.to(),
-                            done -> rounds.courier().send(query.tenant(), message, now, done)));
-        }
-        if (receiver.alertmanager() != null) {
-            String url = receiver.alertmanager().url();
-            trials.add(
-                    trial(
-                            "alertmanager",
-                            url,
-                            done ->
-                                    rounds.outside()
-                                            .send(
-                                                    AlertmanagerClient.call(
-                                                            query.tenant(),
-                                                            url,
-                                                            List.of(alert),
-                                                            now),
-                                                    done)));
-        }
-        return AlertResponse.ok(
-                Map.of("messages", trials.stream().map(CompletableFuture::join).toList()));
-    }
-
-    /** The outcome of one test message. */
-    record Trial(String way, String to, boolean delivered, String result) {}
-
-    private static CompletableFuture<Trial> trial(
-            String way, String to, Consumer<Consumer<CallResult>> send) {
-        CompletableFuture<CallResult> answer = new CompletableFuture<>();
-        send.accept(answer::complete);
-        return answer.completeOnTimeout(
-                        CallResult.failed("no answer"), TEST_SECONDS, TimeUnit.SECONDS)
-                .thenApply(
-                        result ->
-                                new Trial(
-                                        way,
-                                        Urls.masked(to),
-                                        result.isSuccess(),
-                                        result.isSuccess() ? "ok" : result.words()));
     }
 }

@@ -48,7 +48,17 @@ public sealed interface AlertsQuestion extends Question<Alerts> {
     }
 
     private static String masked(Entry entry) {
-        return entry.id().kind().needsFormat3() ? "<secret>" : Urls.masked(entry.text());
+        // The integrations of Alertmanager have secrets in many members.
+        boolean hasSecrets =
+                switch (entry.id().kind()) {
+                    case RECEIVER -> entry.text().contains("_configs\":");
+                    case MESSAGE -> entry.text().contains(",\"integration\":\"pagerduty/");
+                    default -> entry.id().kind().needsFormat3();
+                };
+        return hasSecrets
+                ? "<secret>"
+                : Urls.masked(entry.text())
+                        .replaceAll("\"secret\":\"whsec_[^\"]*", "\"secret\":\"<secret>");
     }
 
     private static Shown shown(EntryIndex.Listed listed, Function<Entry, String> texts) {

@@ -8,6 +8,7 @@ import io.windlass.metrics.alerting.AlertRequest;
 import io.windlass.metrics.alerting.AlertResponse;
 import io.windlass.metrics.alerting.AlertRounds;
 import io.windlass.metrics.alerting.PartsApi;
+import io.windlass.metrics.alerting.ReceiversApi;
 import io.windlass.metrics.alerting.RulesApi;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,9 @@ public final class AlertHandlers {
         this.forwarder = forwarder;
         this.shared = shared;
         RulesApi rules = new RulesApi(rounds);
-        own(new PartsApi(rounds), rules);
+        PartsApi parts = new PartsApi(rounds);
+        own(parts, rules);
+        receivers(new ReceiversApi(rounds), parts);
         add(
                 path("GET " + RULES, "Lists rules, as Prometheus does")
                         .may(
@@ -61,15 +64,6 @@ public final class AlertHandlers {
                 "Backtests an alerting rule on stored samples",
                 Scope.READ,
                 rules::backtest);
-        String receiver = "/v1/receivers/{name}";
-        add("GET /v1/receivers", "Lists the receivers", Scope.OPERATE, parts::receivers);
-        add("PUT " + receiver, "Creates or replaces a receiver", Scope.OPERATE, parts::putReceiver);
-        add("DELETE " + receiver, "Deletes a receiver", Scope.OPERATE, parts::removeReceiver);
-        add(
-                "POST " + receiver + "/test",
-                "Sends a test notification to a receiver",
-                Scope.OPERATE,
-                parts::testReceiver);
         String route = "/v1/routes/{name}";
         add("GET /v1/routes", "Lists the routes", Scope.READ, parts::routes);
         add("PUT " + route, "Creates or replaces a route", Scope.OPERATE, parts::putRoute);
@@ -86,6 +80,31 @@ public final class AlertHandlers {
                 "Deletes an inhibition rule",
                 Scope.OPERATE,
                 parts::removeInhibition);
+    }
+
+    private void receivers(ReceiversApi receivers, PartsApi parts) {
+        String receiver = "/v1/receivers/{name}";
+        add("GET /v1/receivers", "Lists the receivers", Scope.OPERATE, receivers::list);
+        add("PUT " + receiver, "Creates or replaces a receiver", Scope.OPERATE, receivers::put);
+        add("DELETE " + receiver, "Deletes a receiver", Scope.OPERATE, parts::removeReceiver);
+        add(
+                "POST " + receiver + "/test",
+                "Sends a test notification to a receiver",
+                Scope.OPERATE,
+                receivers::test);
+        String file = "/v1/alert-templates/{name}";
+        add(
+                "GET /v1/alert-templates",
+                "Lists the template files of notifications",
+                Scope.OPERATE,
+                receivers::templates);
+        add("GET " + file, "Reads a template file", Scope.OPERATE, receivers::template);
+        add(
+                "PUT " + file,
+                "Creates or replaces a template file",
+                Scope.OPERATE,
+                receivers::putTemplate);
+        add("DELETE " + file, "Deletes a template file", Scope.OPERATE, parts::removeTemplate);
     }
 
     private void foreign(AlertManagerApi manager) {

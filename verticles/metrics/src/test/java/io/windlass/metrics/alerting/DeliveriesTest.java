@@ -8,7 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.kernel.effect.HttpCall;
-import io.windlass.metrics.alerting.Notification.Way;
+import io.windlass.kernel.effect.HttpOptions.Secret;
+import io.windlass.metrics.alerting.notify.Notification;
+import io.windlass.metrics.alerting.notify.Notification.Way;
+import io.windlass.metrics.alerting.notify.NotificationSender;
+import io.windlass.metrics.alerting.notify.NotifierSettings;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
@@ -16,6 +20,7 @@ import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -38,8 +43,13 @@ class DeliveriesTest {
     }
 
     private Deliveries leader() {
-        NotifierSettings ways = new NotifierSettings("", 25, "", URL, "token", "+1000");
-        return new Deliveries(vertx, entries, new NotificationSender(vertx, node, ways));
+        NotifierSettings ways =
+                new NotifierSettings(
+                        Optional.empty(),
+                        "",
+                        new NotifierSettings.Phone(URL, "", Secret.of("token"), "+1000"),
+                        "");
+        return new Deliveries(vertx, entries, new NotificationSender(node, ways));
     }
 
     private void log(String id, Way way, String to, String secret) {

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.vertx.core.Vertx;
+import io.windlass.kernel.effect.HttpOptions.Secret;
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.metrics.alerting.notify.NotifierSettings;
 import io.windlass.metrics.alertstore.AlertsCommand;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
@@ -18,6 +20,7 @@ import io.windlass.metrics.promql.SampleSource;
 import io.windlass.metrics.promql.Series;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +35,11 @@ class RulesApiTest {
                     node.entries(vertx),
                     node,
                     new History(),
-                    new NotifierSettings("", 25, "", "", "", ""));
+                    new NotifierSettings(
+                            Optional.empty(),
+                            "",
+                            new NotifierSettings.Phone("", "", Secret.NONE, ""),
+                            ""));
     private final PartsApi parts = new PartsApi(rounds);
     private final RulesApi rules = new RulesApi(rounds);
 

@@ -1,6 +1,7 @@
 package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.alerting.Entries.Snapshot;
+import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.Json;
@@ -86,7 +87,7 @@ final class Watched {
         }
         AlertRounds.settle(board, now);
         new Announcements(board, now).run();
-        new Dispatcher(board, now).run();
+        new Dispatcher(board, now, "", true).run();
         board.changes().forEach(this::commit);
         board.committed(0);
     }

@@ -10,6 +10,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.SocketAddress;
 import io.windlass.kernel.effect.HttpOptions.Tls;
@@ -75,7 +76,7 @@ public final class Egress {
                         .putHeader(HttpHeaders.HOST, url.authority());
         url.login().ifPresent(login -> options.putHeader(HttpHeaders.AUTHORIZATION, basic(login)));
         if (url.isSecure() && !tls.equals(Tls.USUAL)) {
-            options.setSslOptions(ClientTls.of(tls, settings.trust()));
+            options.setSslOptions(tls(tls));
         }
         if (url.isSecure() && !tls.serverName().isEmpty()) {
             options.setHost(tls.serverName())
@@ -91,12 +92,19 @@ public final class Egress {
                             all ->
                                     all.isEmpty()
                                             ? Future.succeededFuture(all)
-                                            : allowed(tenant, url, all))
+                                            : allowed(tenant, url.host(), all))
                     .compose(any -> client.request(options));
         }
-        return addresses(url.host())
-                .compose(all -> allowed(tenant, url, all))
-                .compose(all -> connect(options, all));
+        return reachable(tenant, url.host()).compose(all -> connect(options, all));
+    }
+
+    /** The addresses of {@code host} that {@code tenant} may reach; fails if there is none. */
+    Future<List<InetAddress>> reachable(int tenant, String host) {
+        return addresses(host).compose(all -> allowed(tenant, host, all));
+    }
+
+    ClientSSLOptions tls(Tls tls) {
+        return ClientTls.of(tls, settings.trust());
     }
 
     /** The header {@code Authorization} for {@code user:password}. */
@@ -114,13 +122,12 @@ public final class Egress {
                 .orElseGet(() -> Future.failedFuture(host + " is not an IP address"));
     }
 
-    private Future<List<InetAddress>> allowed(int tenant, HttpUrl url, List<InetAddress> all) {
+    private Future<List<InetAddress>> allowed(int tenant, String host, List<InetAddress> all) {
         AddressPolicy policy = settings.policy();
         List<InetAddress> allowed =
                 all.stream().filter(one -> policy.refusal(tenant, one).isEmpty()).toList();
         return allowed.isEmpty()
-                ? Future.failedFuture(
-                        url.host() + " " + policy.refusal(tenant, all.get(0)).orElseThrow())
+                ? Future.failedFuture(host + " " + policy.refusal(tenant, all.get(0)).orElseThrow())
                 : Future.succeededFuture(allowed);
     }
 

@@ -10,14 +10,18 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
+import io.windlass.kernel.effect.MailCall;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Sends requests by HTTP. Any thread. */
+/** Sends requests by HTTP, and mail. Any thread. */
 public final class HttpCalls {
     private static final int CONNECT_MILLIS = 5_000;
     private static final int ANSWER_SECONDS = 20;
@@ -29,7 +33,8 @@ public final class HttpCalls {
     private final EgressSettings settings;
     private Optional<CompletableFuture<Client>> client = Optional.empty();
 
-    private record Client(ContextInternal loop, HttpExchanges exchanges) {}
+    private record Client(
+            ContextInternal loop, HttpExchanges exchanges, Egress egress, NetClient sockets) {}
 
     /** Makes calls for {@code node}, until that is closed. */
     public HttpCalls(Vertx node, EgressSettings settings) {
@@ -75,18 +80,33 @@ public final class HttpCalls {
                         new PoolOptions()
                                 .setHttp1MaxSize(CONNECTIONS_MAX)
                                 .setMaxWaitQueueSize(WAITING_MAX));
-        return new Client(own.createEventLoopContext(), new HttpExchanges(own, egress));
+        return new Client(
+                own.createEventLoopContext(),
+                new HttpExchanges(own, egress),
+                egress,
+                own.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MILLIS)));
     }
 
     /** Passes the result to {@code onResult} on the caller's context. */
     void send(HttpCall call, Consumer<CallResult> onResult) {
+        run(outbound -> send(outbound.exchanges, call), onResult);
+    }
+
+    /** The same for a mail. */
+    void send(MailCall call, Consumer<CallResult> onResult) {
+        run(
+                outbound ->
+                        new SmtpExchange(outbound.sockets, outbound.egress, call)
+                                .run(outbound.loop.owner()),
+                onResult);
+    }
+
+    private void run(Function<Client, Future<CallResult>> work, Consumer<CallResult> onResult) {
         Promise<CallResult> result = ((VertxInternal) node).promise();
         Future.fromCompletionStage(client())
                 .compose(
                         outbound ->
-                                outbound.loop
-                                        .succeededFuture()
-                                        .compose(on -> send(outbound.exchanges, call)))
+                                outbound.loop.succeededFuture().compose(on -> work.apply(outbound)))
                 .onComplete(result);
         result.future()
                 .otherwise(failure -> CallResult.failed(describe(failure)))

@@ -3,6 +3,7 @@ package io.windlass.edge.node.outbound;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
+import io.windlass.kernel.effect.MailCall;
 import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.effect.OutboundCall;
 import io.windlass.kernel.effect.Outside;
@@ -23,6 +24,8 @@ public record OutsideCalls(
     public void send(OutboundCall call, Consumer<CallResult> onResult) {
         if (call instanceof HttpCall request) {
             http.send(request, onResult);
+        } else if (call instanceof MailCall mail) {
+            http.send(mail, onResult);
         } else if (call instanceof Announcement announcement) {
             node.send(announcements.apply(announcement), onResult);
         } else {

@@ -17,8 +17,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The texts of the files that the options of one request name. */
-final class SecretFiles {
+public final class SecretFiles {
     private static final int BYTES_MAX = 1 << 20;
+    private static final String NOT_OWNER = "only tenant 0 may name files of the host";
 
     private final Map<String, String> texts = new HashMap<>();
 
@@ -41,9 +42,20 @@ final class SecretFiles {
             return Future.succeededFuture(files);
         }
         if (tenant != Principal.OWNER) {
-            return Future.failedFuture("only tenant 0 may name files of the host");
+            return Future.failedFuture(NOT_OWNER);
         }
         return vertx.executeBlocking(() -> files.with(names), false);
+    }
+
+    /** The text of one secret. Blocks to read its file, which only tenant 0 may name. */
+    public static String read(int tenant, Secret secret) throws IOException {
+        if (secret.file().isEmpty()) {
+            return secret.text();
+        }
+        if (tenant != Principal.OWNER) {
+            throw new IOException(NOT_OWNER);
+        }
+        return new SecretFiles().with(List.of(secret.file())).text(secret);
     }
 
     private SecretFiles with(List<String> names) throws IOException {

@@ -9,13 +9,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One expansion of a label or annotation in the language of Go's text/template. It is bounded in
- * steps, depth and length.
+ * One expansion of a label, an annotation or a field of a notification, in the language of Go's
+ * text/template. It is bounded in steps, depth and length.
  */
 public final class Template {
 
-    private static final int CHARS_MAX = 10_000;
-    private static final int STEPS_MAX = 50_000;
+    /** The longest text of any dialect, also between two functions. */
+    static final int CHARS_MAX = 4 << 20;
+
+    private static final int RULE_STEPS_MAX = 50_000;
+    private static final int CHARS_PER_STEP = 16;
     private static final int DEPTH_MAX = 250;
 
     /** The ways in which a list of nodes ends. */
@@ -26,15 +29,22 @@ public final class Template {
     }
 
     private final StringBuilder text = new StringBuilder();
+    private final TemplateDialect dialect;
     private final TemplateScope scope;
     private final Map<String, List<TemplateNode>> defined;
 
     /** The variables of each open block, the innermost first. */
     private final Deque<Map<String, Object>> variables = new ArrayDeque<>();
 
-    private int steps;
+    private long stepsLeft;
 
-    private Template(TemplateScope scope, Map<String, List<TemplateNode>> defined) {
+    Template(
+            TemplateDialect dialect,
+            TemplateScope scope,
+            Map<String, List<TemplateNode>> defined,
+            long stepsMax) {
+        this.dialect = dialect;
+        this.stepsLeft = stepsMax;
         this.scope = scope;
         this.defined = defined;
     }
@@ -45,7 +55,7 @@ public final class Template {
      * @throws TemplateException if it is malformed
      */
     public static void check(String text) {
-        TemplateParser.parse(text, TemplateScope.VARIABLES);
+        TemplateParser.parse(text, TemplateDialect.RULE);
     }
 
     /** Expands a template. On failure returns the error as text, as Prometheus does. */
@@ -54,19 +64,44 @@ public final class Template {
             return text;
         }
         try {
-            TemplateParser.Tree tree = TemplateParser.parse(text, TemplateScope.VARIABLES);
-            Template template = new Template(scope, tree.defined());
-            Map<String, Object> given = scope.variables();
-            template.variables.push(given);
-            template.run(tree.nodes(), given.get("$"));
-            return template.text.toString();
+            TemplateParser.Tree tree = TemplateParser.parse(text, TemplateDialect.RULE);
+            Template template =
+                    new Template(TemplateDialect.RULE, scope, tree.defined(), RULE_STEPS_MAX);
+            template.write(tree.nodes(), scope.variables());
+            return template.written();
         } catch (TemplateException | QueryException trouble) {
-            return "<error expanding template: " + trouble.getMessage() + ">";
+            return error(trouble);
         }
     }
 
+    static String error(RuntimeException trouble) {
+        return "<error expanding template: " + trouble.getMessage() + ">";
+    }
+
+    /** Expands {@code nodes} over the variable {@code $} of {@code given}. */
+    void write(List<TemplateNode> nodes, Map<String, Object> given) {
+        variables.push(given);
+        run(nodes, given.get("$"));
+    }
+
+    String written() {
+        return text.toString();
+    }
+
+    long stepsLeft() {
+        return stepsLeft;
+    }
+
+    TemplateDialect dialect() {
+        return dialect;
+    }
+
     static void checkLength(CharSequence text) {
-        if (text.length() > CHARS_MAX) {
+        checkLength(text, CHARS_MAX);
+    }
+
+    private static void checkLength(CharSequence text, int charsMax) {
+        if (text.length() > charsMax) {
             throw new TemplateException("the text becomes too long");
         }
     }
@@ -77,7 +112,32 @@ public final class Template {
 
     /** Counts a node or an operand. */
     void step() {
-        if (++steps > STEPS_MAX) {
+        spend(1);
+    }
+
+    /** Counts the work of reading or making {@code value}, which grows with its size. */
+    <T> T weighed(T value) {
+        if (value instanceof String made) {
+            spend(made.length() / CHARS_PER_STEP);
+        } else if (value instanceof List<?> list) {
+            spend(list.size());
+        } else if (value instanceof Map<?, ?> map) {
+            spend(map.size());
+        }
+        return value;
+    }
+
+    /** Counts the result of a function. */
+    Object made(Object result) {
+        if (result instanceof String made) {
+            checkLength(made, dialect.charsMax());
+        }
+        return weighed(result);
+    }
+
+    private void spend(int steps) {
+        stepsLeft -= steps;
+        if (stepsLeft < 0) {
             throw new TemplateException("the template runs too long");
         }
     }
@@ -104,7 +164,7 @@ public final class Template {
         for (TemplateNode node : nodes) {
             step();
             Exit exit = run(node, data);
-            checkLength(text);
+            checkLength(text, dialect.charsMax());
             if (exit != Exit.END) {
                 return exit;
             }
@@ -114,10 +174,12 @@ public final class Template {
 
     private Exit run(TemplateNode node, Object data) {
         if (node instanceof TemplateNode.Text plain) {
-            text.append(plain.text());
+            text.append(weighed(plain.text()));
         } else if (node instanceof TemplateNode.Value value) {
             Object result = value.expression().evaluate(this, data);
-            text.append(value.expression().assigns() ? "" : TemplateValues.text(result));
+            if (!value.expression().assigns()) {
+                text.append(weighed(dialect.printed(result, text)));
+            }
         } else if (node instanceof TemplateNode.Call call) {
             call(call.name(), call.argument().evaluate(this, data));
         } else if (node instanceof TemplateNode.Jump jump) {
@@ -156,7 +218,7 @@ public final class Template {
         if (!block.kind().equals("range")) {
             return run(block.body(), block.kind().equals("with") ? value : data);
         }
-        for (Map.Entry<?, ?> item : items(value).entrySet()) {
+        for (Map.Entry<?, ?> item : items(weighed(value)).entrySet()) {
             block.of().assign(this, item.getKey(), item.getValue());
             enter();
             Exit exit = run(block.body(), item.getValue());

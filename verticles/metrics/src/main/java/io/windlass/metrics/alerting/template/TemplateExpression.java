@@ -68,12 +68,13 @@ record TemplateExpression(List<String> variables, boolean declares, List<List<Te
     }
 
     /** Parses a pipeline, and adds the variables that it declares to {@code declared}. */
-    static TemplateExpression parse(List<String> words, List<String> declared) {
+    static TemplateExpression parse(
+            List<String> words, List<String> declared, TemplateDialect dialect) {
         boolean declares = words.contains(":=");
         int sign = words.indexOf(declares ? ":=" : "=");
         List<String> variables =
                 words.stream().limit(Math.max(0, sign)).filter(word -> !word.equals(",")).toList();
-        Reader reader = new Reader(words, sign + 1, declared);
+        Reader reader = new Reader(words, sign + 1, declared, dialect);
         List<List<Term>> commands = reader.pipeline(0);
         if (reader.at < words.size()) {
             throw unexpected(words.get(reader.at));
@@ -116,9 +117,11 @@ record TemplateExpression(List<String> variables, boolean declares, List<List<Te
 
         private final List<String> words;
         private final List<String> declared;
+        private final TemplateDialect dialect;
         private int at;
 
-        Reader(List<String> words, int at, List<String> declared) {
+        Reader(List<String> words, int at, List<String> declared, TemplateDialect dialect) {
+            this.dialect = dialect;
             this.words = words;
             this.at = at;
             this.declared = declared;
@@ -176,7 +179,7 @@ record TemplateExpression(List<String> variables, boolean declares, List<List<Te
                 case "true", "false" -> new Root.Literal(Boolean.valueOf(name));
                 case ",", "=", ":=" -> throw unexpected(name);
                 default -> {
-                    TemplateFunctions.checkDefined(name);
+                    TemplateFunctions.checkDefined(name, dialect);
                     yield new Root.Named(name);
                 }
             };
@@ -236,7 +239,7 @@ record TemplateExpression(List<String> variables, boolean declares, List<List<Te
         List<String> path = term.path();
         Object value = start(term.root(), path.isEmpty() ? arguments : List.of(), run, data);
         for (int i = 0; i < path.size(); i++) {
-            value = member(value, path.get(i), i == path.size() - 1 ? arguments : List.of());
+            value = member(value, path.get(i), i == path.size() - 1 ? arguments : List.of(), run);
         }
         return value;
     }
@@ -244,7 +247,7 @@ record TemplateExpression(List<String> variables, boolean declares, List<List<Te
     private static Object start(
             Root root, List<Supplier<Object>> arguments, Template run, Object data) {
         if (root instanceof Root.Named named) {
-            return TemplateFunctions.call(named.function(), arguments, run.scope());
+            return TemplateFunctions.call(named.function(), arguments, run);
         }
         if (!arguments.isEmpty()) {
             throw new TemplateException("can't give argument to non-function");
@@ -259,7 +262,17 @@ record TemplateExpression(List<String> variables, boolean declares, List<List<Te
     }
 
     /** A field or the result of a method; a missing label is an empty text. */
-    private static Object member(Object value, String name, List<Supplier<Object>> arguments) {
+    private static Object member(
+            Object value, String name, List<Supplier<Object>> arguments, Template run) {
+        if (value instanceof TemplateStruct struct && arguments.isEmpty()) {
+            return struct.field(name);
+        }
+        if (run.dialect() != TemplateDialect.RULE && NotificationFunctions.isMethod(value, name)) {
+            return NotificationFunctions.method(
+                    run.weighed(value),
+                    name,
+                    arguments.stream().map(Supplier::get).map(run::weighed).toList());
+        }
         if (value instanceof Map<?, ?> map && arguments.isEmpty()) {
             return map.containsKey(name) ? map.get(name) : "";
         }

@@ -15,10 +15,10 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The functions of templates: those of Prometheus and those built into Go. */
+/** The functions of templates: those built into Go, of Prometheus and of Alertmanager. */
 final class TemplateFunctions {
 
-    private static final int ANY = Integer.MAX_VALUE;
+    static final int ANY = Integer.MAX_VALUE;
 
     /** An IPv6 address in brackets or another host, and a port. */
     private static final Pattern HOST_PORT = Pattern.compile("(?:\\[([^]]*+)]|([^:]*+)):[^:]*+");
@@ -27,19 +27,27 @@ final class TemplateFunctions {
 
     private static final Map<String, Definition> ALL = new HashMap<>();
 
+    /** The functions that Alertmanager shares with Prometheus, beside those of Go. */
+    private static final List<String> SHARED =
+            List.of("toUpper", "toLower", "match", "reReplaceAll", "humanizeDuration");
+
+    private static final Map<String, Definition> OF_NOTIFICATIONS = NotificationFunctions.all();
+
     /** The code of a function. */
-    private interface Body {
+    interface Body {
         Object apply(List<Object> arguments, TemplateScope scope);
     }
 
     /** A function that takes from {@code least} to {@code most} arguments. */
-    private record Definition(int least, int most, Body body) {}
+    record Definition(int least, int most, Body body) {}
 
     static {
         defineGo();
+        ALL.forEach(OF_NOTIFICATIONS::putIfAbsent);
         defineQueries();
         defineNumbers();
         defineTexts();
+        SHARED.forEach(name -> OF_NOTIFICATIONS.put(name, ALL.get(name)));
     }
 
     private TemplateFunctions() {}
@@ -123,8 +131,12 @@ final class TemplateFunctions {
         return TemplateValues.text(arguments.get(index));
     }
 
-    static void checkDefined(String name) {
-        if (!ALL.containsKey(name) && !isLogic(name)) {
+    private static Map<String, Definition> of(TemplateDialect dialect) {
+        return dialect == TemplateDialect.RULE ? ALL : OF_NOTIFICATIONS;
+    }
+
+    static void checkDefined(String name, TemplateDialect dialect) {
+        if (!of(dialect).containsKey(name) && !isLogic(name)) {
             throw new TemplateException("function \"" + name + "\" not defined");
         }
     }
@@ -134,21 +146,18 @@ final class TemplateFunctions {
     }
 
     /** Calls a function that {@link #checkDefined} accepts. */
-    static Object call(String name, List<Supplier<Object>> arguments, TemplateScope scope) {
+    static Object call(String name, List<Supplier<Object>> arguments, Template run) {
         if (isLogic(name) && !arguments.isEmpty()) {
             return logic(name.equals("or"), arguments);
         }
-        Definition function = ALL.get(name);
+        Definition function = of(run.dialect()).get(name);
         int count = arguments.size();
         if (function == null || count < function.least() || count > function.most()) {
             throw new TemplateException("wrong number of args for " + name);
         }
-        Object result =
-                function.body().apply(arguments.stream().map(Supplier::get).toList(), scope);
-        if (result instanceof String text) {
-            Template.checkLength(text);
-        }
-        return result;
+        List<Object> values = arguments.stream().map(Supplier::get).toList();
+        values.stream().filter(String.class::isInstance).forEach(run::weighed);
+        return run.made(function.body().apply(values, run.scope()));
     }
 
     /** Evaluates arguments only until one of them decides the result. */
@@ -222,7 +231,7 @@ final class TemplateFunctions {
         return list.get(position(key, list.size() - 1L));
     }
 
-    private static List<?> list(Object value) {
+    static List<?> list(Object value) {
         if (value instanceof List<?> list) {
             return list;
         }
@@ -289,7 +298,7 @@ final class TemplateFunctions {
                 : Durations.millis(duration) / 1000.0;
     }
 
-    private static String title(String text) {
+    static String title(String text) {
         StringBuilder title = new StringBuilder();
         char before = ' ';
         for (int i = 0; i < text.length(); i++) {
@@ -319,7 +328,7 @@ final class TemplateFunctions {
                 .replace("%7E", "~");
     }
 
-    private static String escapedForHtml(String text) {
+    static String escapedForHtml(String text) {
         return text.replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")

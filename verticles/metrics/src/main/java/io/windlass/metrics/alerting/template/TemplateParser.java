@@ -1,51 +1,58 @@
 package io.windlass.metrics.alerting.template;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Parses a template. Like Go, it refuses unknown functions and variables. */
 final class TemplateParser {
 
-    private static final int BLOCKS_MAX = 200;
+    private static final int DEPTH_MAX = 200;
     private static final Set<String> BLOCKS = Set.of("if", "with", "range");
 
     /** Literal texts at even indexes, actions at odd ones. */
     private final List<String> pieces;
 
     private final Map<String, List<TemplateNode>> defined = new HashMap<>();
+    private final Set<String> called = new TreeSet<>();
+    private final TemplateDialect dialect;
     private List<String> variables;
     private int at;
-    private int blocks;
+    private int depth;
     private int loops;
 
     /**
      * A parsed template.
      *
      * @param defined the bodies of the named templates
+     * @param called the names of the templates that it calls
      */
-    record Tree(List<TemplateNode> nodes, Map<String, List<TemplateNode>> defined) {}
+    record Tree(
+            List<TemplateNode> nodes,
+            Map<String, List<TemplateNode>> defined,
+            Set<String> called) {}
 
-    private TemplateParser(String text, Collection<String> variables) {
+    private TemplateParser(String text, TemplateDialect dialect) {
         this.pieces = pieces(text);
-        this.variables = new ArrayList<>(variables);
+        this.variables = new ArrayList<>(dialect.variables());
+        this.dialect = dialect;
     }
 
     /**
-     * Parses {@code text}, in which {@code variables} are declared.
+     * Parses {@code text}.
      *
      * @throws TemplateException if it is malformed
      */
-    static Tree parse(String text, Collection<String> variables) {
-        TemplateParser parser = new TemplateParser(text, variables);
+    static Tree parse(String text, TemplateDialect dialect) {
+        TemplateParser parser = new TemplateParser(text, dialect);
         List<TemplateNode> nodes = parser.nodes();
         if (parser.at < parser.pieces.size()) {
             throw new TemplateException("unexpected {{" + parser.pieces.get(parser.at) + "}}");
         }
-        return new Tree(nodes, parser.defined);
+        return new Tree(nodes, parser.defined, parser.called);
     }
 
     private static List<String> pieces(String text) {
@@ -131,9 +138,9 @@ final class TemplateParser {
             case "if", "with", "range" -> block(word, rest);
             case "template" -> call(rest);
             case "define", "block" -> {
-                TemplateNode call = call(rest);
+                TemplateNode call = word.equals("block") ? call(rest) : new TemplateNode.Text("");
                 define(name(rest));
-                yield word.equals("block") ? call : new TemplateNode.Text("");
+                yield call;
             }
             case "break", "continue" -> {
                 if (loops == 0) {
@@ -141,7 +148,7 @@ final class TemplateParser {
                 }
                 yield new TemplateNode.Jump(word.equals("break"));
             }
-            default -> new TemplateNode.Value(TemplateExpression.parse(words, variables));
+            default -> new TemplateNode.Value(TemplateExpression.parse(words, variables, dialect));
         };
     }
 
@@ -154,13 +161,14 @@ final class TemplateParser {
 
     private TemplateNode call(List<String> words) {
         String name = name(words);
+        called.add(name);
         List<String> argument = words.size() > 1 ? words.subList(1, words.size()) : List.of("nil");
-        return new TemplateNode.Call(name, TemplateExpression.parse(argument, variables));
+        return new TemplateNode.Call(name, TemplateExpression.parse(argument, variables, dialect));
     }
 
     /** Parses the body of a named template, which sees no outer variable or loop. */
     private void define(String name) {
-        countBlock();
+        enter();
         List<String> outerVariables = variables;
         int outerLoops = loops;
         variables = new ArrayList<>(List.of("$"));
@@ -169,12 +177,13 @@ final class TemplateParser {
         end("define", closing());
         variables = outerVariables;
         loops = outerLoops;
+        depth--;
     }
 
     private TemplateNode block(String kind, List<String> condition) {
-        countBlock();
+        enter();
         int declared = variables.size();
-        TemplateExpression of = TemplateExpression.parse(condition, variables);
+        TemplateExpression of = TemplateExpression.parse(condition, variables, dialect);
         int loop = kind.equals("range") ? 1 : 0;
         loops += loop;
         List<TemplateNode> body = nodes();
@@ -192,12 +201,13 @@ final class TemplateParser {
             end(kind, closing);
         }
         variables.subList(declared, variables.size()).clear();
+        depth--;
         return new TemplateNode.Block(kind, of, body, otherwise);
     }
 
-    private void countBlock() {
-        if (++blocks > BLOCKS_MAX) {
-            throw new TemplateException("a template may have " + BLOCKS_MAX + " blocks");
+    private void enter() {
+        if (++depth > DEPTH_MAX) {
+            throw new TemplateException("a template may nest " + DEPTH_MAX + " blocks");
         }
     }
 

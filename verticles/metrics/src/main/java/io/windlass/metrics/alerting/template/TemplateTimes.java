@@ -3,7 +3,8 @@ package io.windlass.metrics.alerting.template;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoField;
 import java.util.List;
@@ -11,11 +12,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The times and durations of templates, with the common methods of Go. Times are in UTC. */
+/** The times and durations of templates, with the common methods of Go. */
 final class TemplateTimes {
 
     /** Go counts nanoseconds in 63 bits. */
     private static final double SECONDS_MAX = Long.MAX_VALUE / 1e9;
+
+    static final ZoneId UTC = ZoneId.of("UTC");
 
     /** A Go layout writes 2006-01-02 15:04:05 in the wanted form. These are its elements. */
     private static final Pattern ELEMENT =
@@ -29,7 +32,7 @@ final class TemplateTimes {
                     Map.entry("Jan", "MMM"),
                     Map.entry("Monday", "EEEE"),
                     Map.entry("Mon", "EEE"),
-                    Map.entry("MST", "'UTC'"),
+                    Map.entry("MST", "zzz"),
                     Map.entry("2006", "uuuu"),
                     Map.entry("002", "DDD"),
                     Map.entry("01", "MM"),
@@ -50,8 +53,8 @@ final class TemplateTimes {
     private TemplateTimes() {}
 
     /** The time at {@code seconds} since 1970, cut to milliseconds. */
-    static Instant time(double seconds) {
-        return Instant.ofEpochMilli(duration(seconds).toMillis());
+    static ZonedDateTime time(double seconds) {
+        return Instant.ofEpochMilli(duration(seconds).toMillis()).atZone(UTC);
     }
 
     static Duration duration(double seconds) {
@@ -64,12 +67,14 @@ final class TemplateTimes {
     /** Calls a method of a time or a duration. */
     static Object method(Object value, String name, List<Object> arguments) {
         String signature = name + "/" + arguments.size();
-        if (value instanceof Instant time) {
+        if (value instanceof ZonedDateTime time) {
             return switch (signature) {
-                case "UTC/0", "Local/0" -> time;
+                case "UTC/0", "Local/0" -> time.withZoneSameInstant(UTC);
+                case "IsZero/0" -> time.getYear() == 1;
+                case "Sub/1" -> Duration.between(moment(arguments.get(0)), time);
                 case "String/0" -> text(time);
-                case "Unix/0" -> time.getEpochSecond();
-                case "UnixMilli/0" -> time.toEpochMilli();
+                case "Unix/0" -> time.toEpochSecond();
+                case "UnixMilli/0" -> time.toInstant().toEpochMilli();
                 case "Format/1" -> format(time, TemplateValues.text(arguments.get(0)));
                 case "Add/1" -> time.plus(added(arguments.get(0)));
                 default -> throw unknown(name);
@@ -88,7 +93,14 @@ final class TemplateTimes {
         throw unknown(name);
     }
 
-    private static TemplateException unknown(String name) {
+    static ZonedDateTime moment(Object value) {
+        if (value instanceof ZonedDateTime time) {
+            return time;
+        }
+        throw new TemplateException(TemplateValues.text(value) + " is not a time");
+    }
+
+    static TemplateException unknown(String name) {
         return new TemplateException("can't evaluate field " + name);
     }
 
@@ -99,28 +111,30 @@ final class TemplateTimes {
                 : Duration.ofNanos((long) TemplateValues.number(value));
     }
 
-    static String text(Instant time) {
+    static String text(ZonedDateTime time) {
         return format(time, "2006-01-02 15:04:05.999999999 -0700 MST");
     }
 
-    private static String format(Instant time, String layout) {
+    static String format(ZonedDateTime time, String layout) {
         Template.checkLength(layout);
         return ELEMENT.matcher(layout).replaceAll(found -> element(time, found.group()));
     }
 
-    private static String element(Instant time, String element) {
+    private static String element(ZonedDateTime time, String element) {
         return switch (element.charAt(0)) {
-            case 'Z' -> "Z";
-            case '-' -> "+00" + element.substring(3);
+            case 'Z', '-' -> {
+                // 07, 0700 and 07:00 are one, two and three letters of Java.
+                int letters = element.length() == 3 ? 1 : element.length() - 3;
+                String pattern = (element.startsWith("Z") ? "X" : "x").repeat(letters);
+                yield DateTimeFormatter.ofPattern(pattern).format(time);
+            }
             case '.', ',' -> {
                 String nanos =
                         String.format(Locale.ROOT, "%09d", time.get(ChronoField.NANO_OF_SECOND));
                 String fraction = element.charAt(0) + nanos.substring(0, element.length() - 1);
                 yield element.endsWith("9") ? fraction.replaceFirst("[.,]?0*$", "") : fraction;
             }
-            default ->
-                    DateTimeFormatter.ofPattern(PATTERNS.get(element), Locale.US)
-                            .format(time.atOffset(ZoneOffset.UTC));
+            default -> DateTimeFormatter.ofPattern(PATTERNS.get(element), Locale.US).format(time);
         };
     }
 

@@ -2,14 +2,14 @@ package io.windlass.metrics.alerting.template;
 
 import io.windlass.metrics.promql.Series;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Converts the values of templates. They are a String, Long, Double, Boolean, Instant, Duration,
- * List, a Map with text keys, or null.
+ * Converts the values of templates. They are a String, Long, Double, Boolean, ZonedDateTime,
+ * Duration, List, a Map with text keys, a {@link TemplateStruct}, markup, or null.
  */
 final class TemplateValues {
 
@@ -35,10 +35,17 @@ final class TemplateValues {
             list.forEach(item -> add(text, text(item, depth + 1)));
             return "[" + text + "]";
         }
+        if (value instanceof TemplateStruct struct) {
+            struct.fields().values().forEach(item -> add(text, text(item, depth + 1)));
+            return "{" + text + "}";
+        }
+        if (value instanceof TemplateDialect.Markup markup) {
+            return markup.html();
+        }
         if (value instanceof Double number) {
             return TemplateFormat.general(number, -1);
         }
-        if (value instanceof Instant time) {
+        if (value instanceof ZonedDateTime time) {
             return TemplateTimes.text(time);
         }
         if (value instanceof Duration duration) {

@@ -1,19 +1,21 @@
-package io.windlass.metrics.alerting;
+package io.windlass.metrics.alerting.notify;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.base.wire.Urls;
 import io.windlass.edge.node.outbound.HttpUrl;
 import io.windlass.kernel.webhook.StandardWebhooks;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The destinations of notifications.
+ * The members of a receiver that Alertmanager does not have.
  *
  * @param email null for none, as the other ways
  */
-record Receiver(Email email, Webhook webhook, Phone phone, Alertmanager alertmanager) {
+record ShortForms(Email email, Webhook webhook, Phone phone, Receiver.Alertmanager alertmanager) {
 
     private static final int TARGETS_MAX = 20;
     private static final int URL_CHARS_MAX = 500;
@@ -42,18 +44,8 @@ record Receiver(Email email, Webhook webhook, Phone phone, Alertmanager alertman
         }
     }
 
-    /** An Alertmanager that groups and delivers the alerts itself. */
-    record Alertmanager(String url) {}
-
-    static Receiver parse(String text) {
-        Receiver receiver = Json.read(text, Receiver.class);
-        if (receiver.email == null
-                && receiver.webhook == null
-                && receiver.phone == null
-                && receiver.alertmanager == null) {
-            throw AlertingException.invalid(
-                    "a receiver needs email, webhook, phone or alertmanager");
-        }
+    static ShortForms read(JsonNode body) {
+        ShortForms receiver = Json.read(Json.write(body), ShortForms.class);
         if (receiver.alertmanager != null && !isUrl(receiver.alertmanager.url())) {
             throw AlertingException.invalid("alertmanager.url must be an http or https URL");
         }
@@ -75,6 +67,23 @@ record Receiver(Email email, Webhook webhook, Phone phone, Alertmanager alertman
             throw AlertingException.invalid("webhook.secret must be whsec_ and base64");
         }
         return receiver;
+    }
+
+    List<Integration> integrations() {
+        List<Integration> all = new ArrayList<>();
+        if (email != null) {
+            all.add(new Integration("email", true, new PlainMail(email.to())));
+        }
+        if (webhook != null) {
+            String secret = webhook.secret() == null ? "" : webhook.secret();
+            all.add(new Integration("webhook", true, WebhookChannel.of(webhook.url(), secret)));
+        }
+        if (phone != null) {
+            all.add(
+                    new Integration(
+                            "phone", false, new PhoneChannel(phone.to(), phone.pauseMillis())));
+        }
+        return all;
     }
 
     private static void check(String name, List<String> values, Pattern pattern) {

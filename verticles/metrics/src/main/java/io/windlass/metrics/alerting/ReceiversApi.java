@@ -1,0 +1,206 @@
+package io.windlass.metrics.alerting;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.base.wire.Urls;
+import io.windlass.kernel.endpoint.Principal;
+import io.windlass.metrics.alerting.notify.AlertGroup;
+import io.windlass.metrics.alerting.notify.GroupedAlert;
+import io.windlass.metrics.alerting.notify.Notification;
+import io.windlass.metrics.alerting.notify.NotificationSender.Sent;
+import io.windlass.metrics.alerting.notify.Receiver;
+import io.windlass.metrics.alerting.notify.Receivers;
+import io.windlass.metrics.alerting.notify.TemplateFiles;
+import io.windlass.metrics.alertstore.AlertsCommand.Change;
+import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
+import io.windlass.metrics.config.Section;
+import io.windlass.metrics.promql.QueryException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The endpoints of receivers and of the template files that they call. */
+public final class ReceiversApi {
+    private static final int TEMPLATE_FILES_MAX = 100;
+    private static final long TEST_SECONDS = 30;
+
+    private final AlertRounds rounds;
+    private final Entries entries;
+
+    /** The outcome of one test message. */
+    record Trial(String way, String to, boolean delivered, String result) {}
+
+    public ReceiversApi(AlertRounds rounds) {
+        this.rounds = rounds;
+        this.entries = rounds.entries();
+    }
+
+    private Map<String, String> of(AlertRequest query, Kind kind) {
+        return entries.load(query.tenant()).of(kind);
+    }
+
+    public AlertResponse put(AlertRequest query) {
+        ObjectNode body = PartsApi.body(query);
+        List<String> warnings = check(query, body);
+        String text = Receivers.stored(body);
+        PartsApi.checkSize(text);
+        Change change = new Change(Kind.RECEIVER, query.name(), text);
+        if (Receivers.hasConfigs(body)) {
+            entries.changeInFormat3(query.tenant(), List.of(change));
+        } else {
+            entries.change(query.tenant(), change);
+        }
+        ObjectNode shown = shown(query.name(), text);
+        warnings.forEach(warning -> shown.withArray("warnings").add(warning));
+        return AlertResponse.ok(shown);
+    }
+
+    /** Returns the warnings of a definition that can be stored. */
+    private List<String> check(AlertRequest query, JsonNode body) {
+        Section section = Section.of(body);
+        try {
+            new Receivers(of(query, Kind.TEMPLATE)).parse(section);
+            section.refuseUnsupported();
+        } catch (QueryException refused) {
+            throw AlertingException.invalid(refused.getMessage());
+        }
+        if (query.tenant() != Principal.OWNER && !section.fileMembers().isEmpty()) {
+            throw AlertingException.invalid(
+                    section.fileMembers().get(0)
+                            + ": only tenant 0 may name files: give the value");
+        }
+        return section.warnings();
+    }
+
+    private static ObjectNode shown(String name, String text) {
+        return Json.MAPPER
+                .createObjectNode()
+                .put("name", name)
+                .setAll((ObjectNode) Receivers.masked(Json.tree(text)));
+    }
+
+    public AlertResponse list(AlertRequest query) {
+        List<JsonNode> all = new ArrayList<>();
+        of(query, Kind.RECEIVER).forEach((name, text) -> all.add(shown(name, text)));
+        return AlertResponse.ok(Map.of("receivers", all));
+    }
+
+    /** Sends a test message to each address of a receiver, and reports the results. */
+    public AlertResponse test(AlertRequest query) {
+        int tenant = query.tenant();
+        Receiver receiver = new AlertState(entries.load(tenant)).receivers.get(query.name());
+        if (receiver == null) {
+            throw AlertingException.unknown("there is no receiver with this name");
+        }
+        long now = System.currentTimeMillis();
+        AlertGroup group = testGroup(query.name(), now);
+        Map<String, Notification> messages = new LinkedHashMap<>();
+        receiver.integrations().stream()
+                .flatMap(integration -> integration.notifications(group).stream())
+                .forEach(message -> messages.put(message.id(), message));
+        List<CompletableFuture<Trial>> trials = new ArrayList<>();
+        for (Notification message : messages.values()) {
+            if (message.way() != Notification.Way.PART) {
+                trials.add(
+                        trial(
+                                message.way().word(),
+                                message.to(),
+                                done ->
+                                        rounds.courier()
+                                                .send(
+                                                        tenant, message, messages, receiver, now,
+                                                        done)));
+            }
+        }
+        if (receiver.alertmanager() != null) {
+            trials.add(handOver(tenant, receiver.alertmanager().url(), group));
+        }
+        return AlertResponse.ok(
+                Map.of("messages", trials.stream().map(CompletableFuture::join).toList()));
+    }
+
+    private AlertGroup testGroup(String receiver, long now) {
+        Map<String, String> labels = Map.of("alertname", "Test");
+        Map<String, String> annotations = Map.of("summary", "This is a test of " + receiver);
+        return new AlertGroup(
+                receiver,
+                "test",
+                "{}/test:{alertname=\"Test\"}",
+                labels,
+                List.of(new GroupedAlert(labels, annotations, true, now, 0, "", "1")),
+                Long.toString(now),
+                rounds.courier().settings().externalUrl(),
+                now,
+                true);
+    }
+
+    private CompletableFuture<Trial> handOver(int tenant, String url, AlertGroup group) {
+        long now = group.now();
+        Map<String, String> annotations = group.alerts().get(0).annotations();
+        Alert alert =
+                new Alert(
+                        "",
+                        group.labels(),
+                        annotations,
+                        "1",
+                        Alert.State.FIRING,
+                        now,
+                        now,
+                        0,
+                        now,
+                        false);
+        var call = AlertmanagerClient.call(tenant, url, List.of(alert), now);
+        return trial(
+                "alertmanager",
+                url,
+                done -> rounds.outside().send(call, result -> done.accept(Sent.of(result))));
+    }
+
+    private static CompletableFuture<Trial> trial(
+            String way, String to, Consumer<Consumer<Sent>> send) {
+        CompletableFuture<Sent> answer = new CompletableFuture<>();
+        send.accept(answer::complete);
+        return answer.completeOnTimeout(Sent.failed("no answer"), TEST_SECONDS, TimeUnit.SECONDS)
+                .thenApply(
+                        sent -> new Trial(way, Urls.masked(to), sent.isDelivered(), sent.words()));
+    }
+
+    public AlertResponse putTemplate(AlertRequest query) {
+        PartsApi.checkName(query.name());
+        if (query.body().isBlank()) {
+            throw AlertingException.invalid("the body is empty: send the text of the file");
+        }
+        PartsApi.checkSize(query.body());
+        TemplateFiles.check(query.body());
+        Map<String, String> files = of(query, Kind.TEMPLATE);
+        if (files.size() >= TEMPLATE_FILES_MAX && !files.containsKey(query.name())) {
+            throw AlertingException.invalid(
+                    "there are " + TEMPLATE_FILES_MAX + " template files: delete one first");
+        }
+        entries.change(query.tenant(), new Change(Kind.TEMPLATE, query.name(), query.body()));
+        return AlertResponse.ok(new TemplateFile(query.name(), query.body()));
+    }
+
+    /** A template file as clients see it. */
+    record TemplateFile(String name, String text) {}
+
+    public AlertResponse templates(AlertRequest query) {
+        List<TemplateFile> all = new ArrayList<>();
+        of(query, Kind.TEMPLATE).forEach((name, text) -> all.add(new TemplateFile(name, text)));
+        return AlertResponse.ok(Map.of("templates", all));
+    }
+
+    public AlertResponse template(AlertRequest query) {
+        String text = of(query, Kind.TEMPLATE).get(query.name());
+        if (text == null) {
+            throw AlertingException.unknown("there is no template " + query.name());
+        }
+        return AlertResponse.ok(new TemplateFile(query.name(), text));
+    }
+}

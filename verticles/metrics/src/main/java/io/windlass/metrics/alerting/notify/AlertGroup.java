@@ -1,0 +1,44 @@
+package io.windlass.metrics.alerting.notify;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The alerts that one notification tells.
+ *
+ * @param key names the group on the log
+ * @param groupKey names it for receivers, in the form of Alertmanager
+ * @param sequence tells this notification from the group's others; it stays the same when a round
+ *     is planned again
+ * @param externalUrl the address of the node for people; may be empty
+ * @param isFormat3 whether the log may take a message of several entries
+ */
+public record AlertGroup(
+        String receiver,
+        String key,
+        String groupKey,
+        Map<String, String> labels,
+        List<GroupedAlert> alerts,
+        String sequence,
+        String externalUrl,
+        long now,
+        boolean isFormat3) {
+
+    /** Some of the alerts; {@code suffix} gives their messages ids of their own. */
+    AlertGroup with(List<GroupedAlert> some, String suffix) {
+        return new AlertGroup(
+                receiver,
+                key,
+                groupKey,
+                labels,
+                some,
+                sequence + suffix,
+                externalUrl,
+                now,
+                isFormat3);
+    }
+
+    boolean isFiring() {
+        return alerts.stream().anyMatch(GroupedAlert::firing);
+    }
+}
