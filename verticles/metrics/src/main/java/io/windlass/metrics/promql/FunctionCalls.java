@@ -100,7 +100,11 @@ final class FunctionCalls {
         if (name.startsWith("sort") && grid.count() > 1) {
             context.remarks().warn(UNSORTED, call.start());
         }
-        List<Column> columns = evaluator.vector(arguments.get(0));
+        List<Column> columns =
+                HistogramFunctions.comparesResets(call)
+                        ? context.histograms()
+                                .findingResets(() -> evaluator.vector(arguments.get(0)))
+                        : evaluator.vector(arguments.get(0));
         if (MathFunctions.has(name)) {
             return context.columns().map(columns, MathFunctions.named(name));
         }

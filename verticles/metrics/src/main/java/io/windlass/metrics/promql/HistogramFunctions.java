@@ -3,9 +3,14 @@ package io.windlass.metrics.promql;
 import io.windlass.metrics.promql.math.Mean;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The {@code histogram_*} functions over native histograms. */
 final class HistogramFunctions {
+
+    private static final Set<String> TOTALS =
+            Set.of("histogram_count", "histogram_sum", "histogram_avg");
+    private static final Set<String> SUMS = Set.of("sum_over_time", "avg_over_time");
 
     private final Context context;
 
@@ -27,6 +32,20 @@ final class HistogramFunctions {
             case "histogram_stddev" -> (histogram, step) -> Math.sqrt(variance(histogram));
             default -> throw new IllegalStateException(function + " is declared but not there");
         };
+    }
+
+    /** Whether a call reads the count or the sum of a total of stored histograms. */
+    static boolean comparesResets(Expression.Call call) {
+        if (!TOTALS.contains(call.function().name())) {
+            return false;
+        }
+        Expression of = call.arguments().get(0);
+        if (of instanceof Expression.Aggregation total) {
+            return total.of() instanceof Expression.Selector;
+        }
+        return of instanceof Expression.Call total
+                && SUMS.contains(total.function().name())
+                && total.arguments().get(0) instanceof Expression.Range;
     }
 
     /** Applies {@code figure} to the histogram samples, and drops the floats. */

@@ -1,8 +1,10 @@
 package io.windlass.metrics.promql;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The native histograms that a query works with. A sample refers to one by a NaN mark, see {@link
@@ -12,12 +14,19 @@ final class NativeHistograms {
 
     private static final String SCHEMAS =
             "vector contains a mix of histograms with exponential and custom buckets schemas";
+    private static final int RESET = 1;
+    private static final int CONTINUED = 2;
     private static final String LAYOUT =
             "incompatible bucket layout encountered for binary operator ";
 
     private final SampleBudget budget;
     private final Remarks remarks;
     private final List<Histogram> all = new ArrayList<>();
+
+    /** The places of stored samples that follow a counter reset; see {@link #findingResets}. */
+    private final BitSet resets = new BitSet();
+
+    private boolean findsResets;
 
     NativeHistograms(SampleBudget budget, Remarks remarks) {
         this.budget = budget;
@@ -71,11 +80,14 @@ final class NativeHistograms {
         List<Histogram> newest = all.subList(first, all.size());
         List<Histogram> dropped = List.copyOf(newest);
         newest.clear();
+        BitSet droppedResets = resets.get(first, first + dropped.size());
+        resets.clear(first, first + dropped.size());
         dropped.forEach(histogram -> budget.releaseBytes(histogram.bytes()));
         for (int i = 0; i < values.length; i++) {
             int place = is(values[i]) ? Series.place(values[i]) - first : -1;
             if (place >= 0 && place < dropped.size()) {
                 values[i] = add(dropped.get(place));
+                resets.set(all.size() - 1, droppedResets.get(place));
             }
         }
     }
@@ -93,8 +105,36 @@ final class NativeHistograms {
         double[] values = series.values().clone();
         for (int i = 0; i < values.length; i++) {
             values[i] = series.histogram(i).map(this::add).orElse(values[i]);
+            if (findsResets && i > 0 && is(values[i - 1]) && is(values[i])) {
+                Histogram one = get(values[i]);
+                resets.set(all.size() - 1, !one.isGauge() && one.isResetAfter(get(values[i - 1])));
+            }
         }
         return series.with(values, List.of());
+    }
+
+    /**
+     * Evaluates a sum of stored histograms whose resets are to be compared. Prometheus does so for
+     * {@code histogram_count}, {@code histogram_sum} and {@code histogram_avg}.
+     */
+    <T> T findingResets(Supplier<T> sum) {
+        findsResets = true;
+        T result = sum.get();
+        findsResets = false;
+        return result;
+    }
+
+    /**
+     * Warns if a sum has counters that were just reset and others that were not.
+     *
+     * @param seen what this returned for the summand before {@code mark}; 0 for the first
+     */
+    int compareResets(int seen, double mark, int position) {
+        int own = get(mark).isGauge() ? 0 : resets.get(Series.place(mark)) ? RESET : CONTINUED;
+        if ((seen | own) == (RESET | CONTINUED)) {
+            remarks.warn("conflicting counter resets during histogram aggregation", position);
+        }
+        return seen | own;
     }
 
     /** Attaches the histograms to a result series. */
@@ -186,7 +226,9 @@ final class NativeHistograms {
     /** Sums histograms; empty, with a warning, if their buckets are incompatible. */
     Optional<Histogram> total(double[] marks, String metric, int position) {
         Optional<Histogram> total = Optional.of(get(marks[0]));
+        int seen = compareResets(0, marks[0], position);
         for (int i = 1; i < marks.length && total.isPresent(); i++) {
+            seen = compareResets(seen, marks[i], position);
             total = sum(total.get(), get(marks[i]), 1, "aggregation", metric, position);
         }
         return total;

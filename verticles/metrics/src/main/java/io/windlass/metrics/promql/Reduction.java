@@ -14,7 +14,7 @@ import java.util.Optional;
  * depends on the groups and not on the series.
  */
 final class Reduction {
-    private static final int HISTOGRAM_STEP_BYTES = 8;
+    private static final int HISTOGRAM_STEP_BYTES = 12;
 
     private final Expression.Aggregation aggregation;
     private final Aggregator aggregator;
@@ -34,6 +34,9 @@ final class Reduction {
 
         /** The number of native histograms at each step; null until one comes. */
         int[] counts;
+
+        /** What {@link NativeHistograms#compareResets} has seen of them. */
+        int[] resets;
 
         /** Their sum; null at a step where their buckets are incompatible. */
         Histogram[] totals;
@@ -63,7 +66,7 @@ final class Reduction {
         boolean isCounting = width == 1;
         for (int step = 0; step < steps; step++) {
             if (!isCounting && NativeHistograms.is(values[step])) {
-                addHistogram(group, step, histograms.get(values[step]), column.labels());
+                addHistogram(group, step, values[step], column.labels());
             } else if (Column.isPresent(values[step])) {
                 addFloat(group.state, step * width, values[step]);
             }
@@ -108,7 +111,7 @@ final class Reduction {
         }
     }
 
-    private void addHistogram(Group group, int step, Histogram histogram, Labels labels) {
+    private void addHistogram(Group group, int step, double mark, Labels labels) {
         if (aggregator != Aggregator.SUM && aggregator != Aggregator.AVG) {
             histograms.ignored(aggregation);
             return;
@@ -116,8 +119,12 @@ final class Reduction {
         if (group.counts == null) {
             take(group, (long) HISTOGRAM_STEP_BYTES * steps);
             group.counts = new int[steps];
+            group.resets = new int[steps];
             group.totals = new Histogram[steps];
         }
+        group.resets[step] =
+                histograms.compareResets(group.resets[step], mark, aggregation.of().start());
+        Histogram histogram = histograms.get(mark);
         Histogram before = group.totals[step];
         if (group.counts[step]++ == 0) {
             take(group, histogram.bytes());

@@ -107,6 +107,25 @@ class QueryApiTest {
     }
 
     @Test
+    void aGraphMayReadMoreSamplesThanFitItsMemory() throws IOException {
+        SampleBatch batch = stores.of(0).batch();
+        for (int cpu = 0; cpu < 6; cpu++) {
+            batch.series(Labels.of(Labels.METRIC, "cpu_total", "cpu", "c" + cpu));
+            // A day of one series takes two thirds of the pool.
+            for (int i = 0; i <= 5_760; i++) {
+                batch.add(NOW - 86_400_000 + 15_000L * i, 30 * i);
+            }
+        }
+        stores.of(0).add(batch);
+        String day = "&start=" + (NOW / 1_000 - 86_000) + "&end=" + NOW / 1_000 + "&step=43000";
+
+        String answer =
+                api.range(asked("query=round(sum(rate(cpu_total[5m])))" + day)).body().toString();
+
+        assertEquals(4, answer.split(",\"12\"]", -1).length, answer);
+    }
+
+    @Test
     void labelValuesFollowSelectorsAndTimes() throws IOException {
         String selectors = "match[]=load{host='a'}&match[]={host='c'}";
         assertEquals(
