@@ -19,7 +19,8 @@ final class Buckets {
     private static final String UPPER = "le";
     private static final String FIXED =
             "input to histogram_quantile needed to be fixed for monotonicity (see https://"
-                    + "prometheus.io/docs/prometheus/latest/querying/functions/#histogram_quantile)";
+                    + "prometheus.io/docs/prometheus/latest/querying/functions/"
+                    + "#histogram_quantile)";
 
     /** The relative difference between two bucket counts that is taken as a rounding error. */
     private static final double ROUNDING = 1e-12;

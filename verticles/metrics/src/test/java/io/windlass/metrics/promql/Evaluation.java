@@ -18,7 +18,8 @@ final class Evaluation {
     private static final Pattern RANGE_VECTOR = Pattern.compile("expect range vector " + STEPS);
     private static final Pattern EXPECT =
             Pattern.compile(
-                    "expect\\s+(?:(no_warn|no_info|ordered)|(fail|warn|info)(?:\\s+(msg|regex):(.*))?)");
+                    "expect\\s+(?:(no_warn|no_info|ordered)|"
+                            + "(fail|warn|info)(?:\\s+(msg|regex):(.*))?)");
     private static final Pattern OF_QUERY = Pattern.compile("(?i)\\b(start|end|step|range)\\(\\)");
     private static final long MINUTE = 60_000;
 
