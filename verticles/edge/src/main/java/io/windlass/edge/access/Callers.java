@@ -104,8 +104,8 @@ public final class Callers {
         if (credentials.token().isPresent()) {
             return ofToken(credentials.token().get());
         }
-        String bearer = credentials.bearer().orElse("");
-        return credentials.hasToken() ? ofToken(bearer).or(this::ifOpen) : ofKey(bearer);
+        String secret = credentials.secret().orElse("");
+        return credentials.hasToken() ? ofToken(secret).or(this::ifOpen) : ofKey(secret);
     }
 
     /** Says why {@link #find} has refused {@code credentials}. */
@@ -114,7 +114,7 @@ public final class Callers {
             return "missing or unknown API key, or it has expired: send the header Authorization:"
                     + " Bearer KEY";
         }
-        String token = credentials.token().or(credentials::bearer).orElse("");
+        String token = credentials.token().or(credentials::secret).orElse("");
         return provider.filter(any -> PageToken.keyId(token).isEmpty())
                 .flatMap(one -> one.refusal(token))
                 .orElse(

@@ -1,5 +1,7 @@
 package io.windlass.edge.access;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Optional;
 
 /**
@@ -16,13 +18,26 @@ public record Credentials(
     /** The query parameter that carries the token. */
     public static final String TOKEN = "access_token";
 
-    private static final String SCHEME = "Bearer ";
+    /** The bearer token (RFC 6750), or the password of basic authentication (RFC 7617). */
+    Optional<String> secret() {
+        return after("Bearer ").or(() -> after("Basic ").flatMap(Credentials::password));
+    }
 
-    /** RFC 6750, section 2.1; the scheme is case-insensitive (RFC 9110, section 11.1). */
-    Optional<String> bearer() {
+    /** The scheme is case-insensitive (RFC 9110, section 11.1). */
+    private Optional<String> after(String scheme) {
         return authorization
-                .filter(header -> header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
-                .map(header -> header.substring(SCHEME.length()).strip());
+                .filter(header -> header.regionMatches(true, 0, scheme, 0, scheme.length()))
+                .map(header -> header.substring(scheme.length()).strip());
+    }
+
+    private static Optional<String> password(String encoded) {
+        try {
+            String pair = new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+            int colon = pair.indexOf(':');
+            return colon < 0 ? Optional.empty() : Optional.of(pair.substring(colon + 1));
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
     }
 
     /** Whether the request has a page token or a JWT; both have dots, and a key has none. */

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Grant;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +40,21 @@ class CallersTest {
         Caller caller = find("bearer   " + young.text()).orElseThrow();
         assertEquals(Set.of(Scope.READ, Scope.SCORE), scopes(caller));
         assertEquals(-1, caller.tenant());
+    }
+
+    @Test
+    void aKeyIsThePasswordOfAnyUser() {
+        assertEquals(Set.of(Scope.READ), scopes(basic("grafana:" + old.text()).orElseThrow()));
+        assertEquals(-1, basic(":" + young.text()).orElseThrow().tenant());
+        List.of(old.text(), old.text() + ":", "a:b:" + old.text(), ":")
+                .forEach(pair -> assertEquals(Optional.empty(), basic(pair), pair));
+    }
+
+    private Optional<Caller> basic(String pair) {
+        return find(
+                "basic "
+                        + Base64.getEncoder()
+                                .encodeToString(pair.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test
