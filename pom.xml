@@ -92,6 +92,7 @@
     <microraft.version>0.7</microraft.version>
     <netty.version>4.2.20.Final</netty.version>
     <openapi-generator.version>7.14.0</openapi-generator.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
     <stripe.version>33.2.0</stripe.version>
     <gson.version>2.10.1</gson.version>
     <picocli.version>4.7.7</picocli.version>
@@ -132,6 +133,13 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-bom</artifactId>
         <version>${micrometer.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>${opentelemetry.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -110,6 +110,7 @@ public final class NodeMetrics {
                         parts.get()
                                 .metrics()
                                 .handlers(http.callers(), http.bodies(), alerts, version))
+                .with(alerts.pushHandlers(http.callers(), http.bodies()))
                 .with(alerts.handlers(http.callers(), http.bodies(), version));
     }
 

@@ -241,6 +241,24 @@ class ProductionIT {
     }
 
     @Test
+    void aJobPushesWithItsKeyAsPasswordForItsTenantAlone() {
+        String group = "/metrics/job/a+b%20c/dir@base64/L3RtcA";
+        String curl = "curl -sSf --cacert %s -u job:%s -d size{}1 %s";
+        Commands.run(
+                directory,
+                curl.formatted(cluster.authority(), cluster.key(ONE), cluster.address(2) + group)
+                        .split(" ", -1));
+
+        String size = "/api/v1/query?query=size";
+        Await.untilAsserted(
+                () -> cluster.client(3, ONE).get(size).has("/data/result/0/metric/job", "a+b c"));
+        cluster.client(3, OTHER).get(size).has("/data/result/0/value/1", "");
+        cluster.client(1, OTHER).get("/v1/pushes").has("/pushes/0/path", "");
+        cluster.client(1, OTHER).delete(group).expect(202);
+        cluster.client(1, ONE).get("/v1/pushes").has("/pushes/0/labels/dir", "/tmp");
+    }
+
+    @Test
     void aKeyOnTheLogAndItsTokenHoldOnEveryNodeUntilItIsDeleted() {
         Client operator = cluster.client(1, ProductionCluster.OPERATOR);
         Got made =

@@ -118,6 +118,10 @@ public final class Metrics {
         return forwarder;
     }
 
+    RemoteWrite write() {
+        return write;
+    }
+
     Scrapes scrapes() {
         return scrapes;
     }

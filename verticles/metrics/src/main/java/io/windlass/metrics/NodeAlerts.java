@@ -34,6 +34,7 @@ public final class NodeAlerts implements Samples {
     private final ApiForwarder forwarder;
     private final AlertRounds rounds;
     private final LeaderScrapes led;
+    private final NodePushes pushes;
 
     /**
      * Alerts over the samples of a node.
@@ -49,6 +50,7 @@ public final class NodeAlerts implements Samples {
         this.outside = outside;
         this.rounds = new AlertRounds(vertx, entries, outside, this, ways);
         this.led = new LeaderScrapes(vertx, metrics.scrapes(), metrics.nodes(), scrapeNotes());
+        this.pushes = new NodePushes(vertx, metrics, entries);
     }
 
     /** Returns an {@link Outside} that also runs alert rounds. */
@@ -77,9 +79,14 @@ public final class NodeAlerts implements Samples {
         rounds.notificationMeters().register(registry);
     }
 
+    /** The paths of the Pushgateway, whose groups are on the log beside the rules. */
+    public List<DescribedHandler> pushHandlers(Callers callers, MemoryPool bodies) {
+        return pushes.handlers(new HttpGate(callers), bodies);
+    }
+
     /** Stops evaluating rules. */
     public Future<Void> stop() {
-        return led.stop().transform(done -> rounds.stop());
+        return pushes.stop().transform(done -> led.stop()).transform(done -> rounds.stop());
     }
 
     /** The addresses at which alerts are served. */

@@ -14,8 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -92,7 +95,9 @@ class MetricsClusterIT {
             readsWhatAnyNodeWrote(cluster);
             // when the node that scrapes is killed
             int first = cluster.leader(1, METRICS);
+            push(cluster.client(1 + first % 3));
             cluster.run("kill", "" + first);
+            double killed = System.currentTimeMillis() / 1e3;
             List<Integer> left = cluster.nodes().stream().filter(node -> node != first).toList();
             Client one = cluster.client(left.get(0));
             double before = MetricsIT.await(one, "max_over_time(visits_total[1h])");
@@ -100,6 +105,9 @@ class MetricsClusterIT {
             MetricsIT.await(one, "visits_total > 3 + " + before);
             assertTrue(MetricsIT.await(one, MISSED) <= 2, "a target is scraped twice");
             awaitHealthyTarget(one);
+            MetricsIT.await(
+                    one,
+                    String.format(Locale.ROOT, "count(timestamp(rows) > %f) == 12000", killed));
             // and the node that comes back has what it missed
             cluster.run("restart", "" + first);
             MetricsIT.await(cluster.client(first), "visits_total > 3 + " + before);
@@ -120,6 +128,15 @@ class MetricsClusterIT {
             cluster.client(1 + (i + 1) % 3).delete(path).expect(200);
             cluster.client(1 + (i + 2) % 3).get(path).expect(404);
         }
+    }
+
+    /** A group near the size limit. */
+    private static void push(Client follower) {
+        String rows =
+                IntStream.range(0, 12_000)
+                        .mapToObj(i -> "rows{table=\"" + i + "\"} 1\n")
+                        .collect(Collectors.joining());
+        follower.send("PUT", "/metrics/job/dump", "text/plain", rows).expect(200);
     }
 
     private static void watch(Cluster cluster, ScrapedTarget target) throws IOException {

@@ -82,13 +82,16 @@ public class MetricsIT {
             // Samples are written every second, so those of two seconds ago are there.
             await(http, "visits_total offset 2s");
             before = ask(http, "visits_total offset 2s").at("/0/value/1").asDouble();
+            http.send("PUT", "/metrics/job/dump", "text/plain", "rows 7\n").expect(200);
             server.kill();
         }
+        long killed = System.currentTimeMillis();
         target.hide();
         try (RunningServer server = Launch.on(data).startReady()) {
             Client http = server.client();
             assertTrue(await(http, "max_over_time(visits_total[5m])") >= before);
             assertEquals(0, await(http, "up{job=\"shop\"} == 0"));
+            assertEquals(7, await(http, "rows and timestamp(rows) * 1000 > " + killed));
             http.get("/v1/scrapes/shop").expect(200).has("/labels/pool", "a");
             http.delete("/v1/scrapes/shop").expect(204);
             http.get("/v1/scrapes/shop").expect(404);

@@ -19,6 +19,7 @@ import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.AlertsQuestion;
 import io.windlass.metrics.alertstore.AlertsRejection;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.alertstore.PushGroup;
 import io.windlass.metrics.alertstore.ReadChanges;
 import io.windlass.metrics.config.AlertingException;
 import java.lang.ref.SoftReference;
@@ -117,6 +118,18 @@ public final class Entries {
         List<AlertsQuestion.Page> found = new ArrayList<>();
         await(query(tenant, new ReadPage(new AlertsQuestion.ListEntries(tenant, place)), found));
         return found.get(0);
+    }
+
+    /** Reads other rows of the partition. */
+    public <R> R lookUp(int tenant, Lookup<Alerts, R> lookup) {
+        List<R> found = new ArrayList<>();
+        return await(query(tenant, lookup, found)).map(done -> found.get(0)).orElseThrow();
+    }
+
+    /** Changes a pushed group; false if the command is based on an old revision. */
+    public boolean push(PushGroup command) {
+        var intent = new Verb.Intent<>(Route.lowest(command.tenant()), command);
+        return await(partitions -> new Plan.Execute<>(intent, Plan.Done::new)).isPresent();
     }
 
     private static <R> Plan<Alerts> query(int tenant, Lookup<Alerts, R> lookup, List<R> found) {

@@ -8,18 +8,26 @@ import java.util.List;
 /** The entries of one partition. */
 public final class Alerts {
     static final List<RowType<?>> TABLES =
-            List.of(Entry.ROWS, Entry.Tally.ROWS, Entry.Version.ROWS);
+            List.of(
+                    Entry.ROWS,
+                    Entry.Tally.ROWS,
+                    Entry.Version.ROWS,
+                    PushedGroups.Head.ROWS,
+                    PushedGroups.Piece.ROWS,
+                    PushedGroups.Total.ROWS);
 
     final Records<Entry.Id, Entry> entries;
     final Records<Entry.Tally.Key, Entry.Tally> tallies;
     final Records<Integer, Entry.Version> versions;
     final EntryIndex index;
+    final PushedGroups pushed;
 
     Alerts(TableSource source) {
         this.entries = Entry.ROWS.in(source);
         this.tallies = Entry.Tally.ROWS.in(source);
         this.versions = Entry.Version.ROWS.in(source);
         this.index = new EntryIndex(entries);
+        this.pushed = new PushedGroups(source);
     }
 
     long version(int tenant) {

@@ -51,12 +51,12 @@ public final class AlertsFeature implements Feature<Alerts> {
 
     @Override
     public List<MessageType<Command<Alerts>>> commands() {
-        return MessageTypes.of(AlertsCommand.class);
+        return MessageTypes.of(AlertsCommand.class, PushGroup.class);
     }
 
     @Override
     public List<MessageType<Event<Alerts>>> events() {
-        return MessageTypes.of(AlertsEvent.class);
+        return MessageTypes.of(AlertsEvent.class, PushGroup.GroupPushed.class);
     }
 
     @Override

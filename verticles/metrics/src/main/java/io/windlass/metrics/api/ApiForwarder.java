@@ -67,6 +67,12 @@ public final class ApiForwarder {
         link.open(this::received);
     }
 
+    /** Like {@link #byLeader(String, ApiHandler.Call)}; {@code pool} runs it for other nodes. */
+    ApiHandler.Call byLeader(String name, Workers pool, ApiHandler.Call own) {
+        pools.put(name, pool);
+        return byLeader(name, own);
+    }
+
     /** Wraps a call so that the leader answers it, or this node if the leader is unreachable. */
     ApiHandler.Call byLeader(String name, ApiHandler.Call own) {
         calls.put(name, own);

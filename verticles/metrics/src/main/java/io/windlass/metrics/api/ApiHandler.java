@@ -88,14 +88,21 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
         boolean isForm =
                 request.path().startsWith("/api/v1/")
                         && !request.path().equals("/api/v1/write")
+                        && !request.path().equals(OtlpApi.OF_PROMETHEUS)
                         && type != null
                         && type.toLowerCase(Locale.ROOT).startsWith(FORM);
         String form = isForm ? new String(bytes, StandardCharsets.UTF_8) : "";
         String query = request.query() == null ? "" : request.query();
+        String encoding = request.getHeader(HttpHeaders.CONTENT_ENCODING);
         shared.workers()
                 .run(
                         () -> {
-                            Parameters parameters = new Parameters(query, form);
+                            Parameters parameters =
+                                    new Parameters(query, form)
+                                            .withHeader(Parameters.TYPE, type == null ? "" : type)
+                                            .withHeader(
+                                                    Parameters.ENCODING,
+                                                    encoding == null ? "" : encoding);
                             return call.answer(
                                     new ApiRequest(caller.tenant(), path, parameters, bytes));
                         },

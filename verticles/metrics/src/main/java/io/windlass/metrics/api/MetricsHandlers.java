@@ -59,6 +59,7 @@ public final class MetricsHandlers {
         ask(parts.query());
         show(parts);
         keep(parts.write(), parts.store());
+        otlp(parts.write());
         scrape(parts.scrape());
     }
 
@@ -159,6 +160,17 @@ public final class MetricsHandlers {
                 own(held("cardinality", own(store::cardinality))));
     }
 
+    private void otlp(RemoteWrite write) {
+        ApiHandler.Call call = forwarder.toHolder("otlp", writes.workers(), new OtlpApi(write));
+        for (String address : List.of("/v1/metrics", OtlpApi.OF_PROMETHEUS)) {
+            add(
+                    path("POST " + address, "Receives metrics by OTLP, as protobuf or JSON")
+                            .takes(OtlpApi.PROTOBUF)
+                            .answers(OK, OtlpApi.PROTOBUF),
+                    new ApiHandler(writes, Scope.WRITE, WriteApi.BODY_BYTES, call));
+        }
+    }
+
     private void scrape(ScrapeApi scrape) {
         String one = "/v1/scrapes/{name}";
         get(path("GET /v1/scrapes", "Lists the scrape jobs"), own(scrape::all));
@@ -176,7 +188,7 @@ public final class MetricsHandlers {
     }
 
     /** Reports errors as problem documents, for endpoints that Prometheus does not have. */
-    private static ApiHandler.Call own(ApiHandler.Call call) {
+    static ApiHandler.Call own(ApiHandler.Call call) {
         return asked -> {
             try {
                 return call.answer(asked);

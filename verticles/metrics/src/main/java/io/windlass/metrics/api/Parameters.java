@@ -10,12 +10,17 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 
 /** The parameters of a request, from its address and from a form in its body. */
 final class Parameters {
+    static final String TYPE = "Content-Type";
+    static final String ENCODING = "Content-Encoding";
+
+    private static final String HEADER = "header:";
     private static final int COUNT_MAX = 1_024;
     private static final double SECONDS_MAX = Long.MAX_VALUE / 1e6;
     private static final long MILLIS = 1_000;
@@ -40,6 +45,17 @@ final class Parameters {
                 throw QueryException.badData("the parameters are not URL-encoded: write % as %25");
             }
         }
+    }
+
+    /** Sets a header as a parameter, so that it reaches the node that answers. */
+    Parameters withHeader(String name, String value) {
+        values.put(HEADER + name, List.of(value));
+        return this;
+    }
+
+    /** A header in lower case; empty if there is none. */
+    String header(String name) {
+        return first(HEADER + name).orElse("").strip().toLowerCase(Locale.ROOT);
     }
 
     /** Encodes the parameters as a form body. */

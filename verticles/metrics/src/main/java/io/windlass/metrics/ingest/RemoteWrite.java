@@ -11,8 +11,9 @@ import io.windlass.metrics.tsdb.WriteRequest;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 
-/** Stores and counts the samples of remote_write 1.0 requests. */
+/** Stores and counts the samples of remote_write 1.0 and of the other ways in. */
 public final class RemoteWrite {
 
     private final SampleStores stores;
@@ -61,6 +62,34 @@ public final class RemoteWrite {
     Optional<String> store(int tenant, SampleBatch batch) throws IOException {
         SampleStore store = stores.of(tenant);
         return refusal(store, add(store, batch));
+    }
+
+    /** The memory of a request of another protocol, until it is closed. */
+    public Arrival arrival(int tenant) {
+        return stores.room().arrival(tenant);
+    }
+
+    /**
+     * Stores the samples that {@code reader} adds to a batch.
+     *
+     * @throws NoRoomException if they have to be sent again
+     */
+    public Refused store(int tenant, Arrival arrival, Consumer<SampleBatch> reader)
+            throws IOException {
+        SampleStore store = stores.of(tenant);
+        store.checkRoom();
+        SampleBatch batch = store.batch(arrival);
+        reader.accept(batch);
+        Outcome outcome = add(store, batch);
+        return new Refused(outcome.outside() + outcome.refused(), refusal(store, outcome));
+    }
+
+    /** The samples that were refused for good, and the reason if there are any. */
+    public record Refused(int samples, Optional<String> reason) {}
+
+    /** Keeps the description of a metric. */
+    public void describe(int tenant, String metric, MetricMetadata.Entry entry) {
+        metadata.put(tenant, metric, entry);
     }
 
     private Outcome add(SampleStore store, SampleBatch batch) {

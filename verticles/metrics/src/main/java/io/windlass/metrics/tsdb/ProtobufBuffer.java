@@ -1,13 +1,16 @@
 package io.windlass.metrics.tsdb;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** A growing byte buffer that writes the number formats of Protocol Buffers. */
-final class ProtobufBuffer {
+public final class ProtobufBuffer {
+    private static final int LENGTH_BYTES = 5;
+
     private byte[] bytes = new byte[256];
     private int length;
 
-    int length() {
+    public int length() {
         return length;
     }
 
@@ -15,13 +18,13 @@ final class ProtobufBuffer {
         length = 0;
     }
 
-    ProtobufBuffer put(int value) {
+    public ProtobufBuffer put(int value) {
         room(1);
         bytes[length++] = (byte) value;
         return this;
     }
 
-    ProtobufBuffer put(byte[] all) {
+    public ProtobufBuffer put(byte[] all) {
         return put(all, all.length);
     }
 
@@ -36,7 +39,7 @@ final class ProtobufBuffer {
         return this;
     }
 
-    ProtobufBuffer varint(long value) {
+    public ProtobufBuffer varint(long value) {
         long rest = value;
         while ((rest & ~0x7FL) != 0) {
             put((int) rest | 0x80);
@@ -45,21 +48,47 @@ final class ProtobufBuffer {
         return put((int) rest);
     }
 
+    /** Appends a field of bytes, or an embedded message. */
+    public ProtobufBuffer field(int tag, byte[] value) {
+        return put(tag).varint(value.length).put(value);
+    }
+
+    public ProtobufBuffer field(int tag, String text) {
+        return field(tag, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Begins an embedded message of unknown length; returns the argument for {@link #end}. */
+    public int begin(int tag) {
+        put(tag).put(new byte[LENGTH_BYTES]);
+        return length;
+    }
+
+    /** Writes the length of the message that began at {@code start}, as a padded varint. */
+    public void end(int start) {
+        for (int i = 0; i < LENGTH_BYTES; i++) {
+            int more = i < LENGTH_BYTES - 1 ? 0x80 : 0;
+            bytes[start - LENGTH_BYTES + i] = (byte) (((length - start) >>> (7 * i) & 0x7F) | more);
+        }
+    }
+
     /** The bytes that a varint takes. */
     static int width(long value) {
         return Math.max(1, (Long.SIZE - Long.numberOfLeadingZeros(value) + 6) / 7);
     }
 
     /** Appends a number of eight bytes, the lowest first. */
-    ProtobufBuffer fixed(double value) {
-        long bits = Double.doubleToRawLongBits(value);
+    public ProtobufBuffer fixed(double value) {
+        return fixedBits(Double.doubleToRawLongBits(value));
+    }
+
+    public ProtobufBuffer fixedBits(long bits) {
         for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
             put((int) (bits >>> shift));
         }
         return this;
     }
 
-    byte[] toBytes() {
+    public byte[] toBytes() {
         return Arrays.copyOf(bytes, length);
     }
 

@@ -131,7 +131,7 @@ public final class SampleBatch {
     }
 
     /** Adds a native histogram, whole or not at all. */
-    void add(long timeMillis, Histogram histogram) {
+    public void add(long timeMillis, Histogram histogram) {
         if (current.isEmpty()) {
             refused++;
             return;

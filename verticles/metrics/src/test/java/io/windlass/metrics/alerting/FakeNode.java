@@ -19,7 +19,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /** The log of the alerts in memory, and receivers that answer when the test says so. */
-final class FakeNode implements Outside {
+public final class FakeNode implements Outside {
 
     final List<Request> requests = new CopyOnWriteArrayList<>();
 
@@ -43,7 +43,7 @@ final class FakeNode implements Outside {
     }
 
     /** The entries, under the rules of the real feature. */
-    Entries entries(Vertx vertx) {
+    public Entries entries(Vertx vertx) {
         return new Entries(this::run, vertx.getOrCreateContext());
     }
 

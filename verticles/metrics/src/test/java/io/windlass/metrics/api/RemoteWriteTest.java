@@ -136,6 +136,15 @@ class RemoteWriteTest {
     }
 
     @Test
+    void versionTwoGetsTheStatusOnWhichASenderFallsBack() throws IOException {
+        String type = "application/x-protobuf;proto=io.prometheus.write.v2.Request";
+        Parameters headers = new Parameters("", "").withHeader(Parameters.TYPE, type);
+        ApiRequest asked = new ApiRequest(0, List.of(), headers, compressed(new byte[0]));
+
+        assertEquals(415, new WriteApi(write).answer(asked).status());
+    }
+
+    @Test
     void whatCanBeKeptIsKeptWhenTheRestIsRefused() throws IOException {
         send(series(LOAD, sample(NOW, 1)), series(LOAD.with("host", "b"), sample(NOW, 1)));
         ApiAnswer full =

@@ -21,4 +21,9 @@ public interface HttpHandler {
     default Optional<String> timedAs() {
         return Optional.empty();
     }
+
+    /** Whether the only path parameter takes the rest of the path, with its slashes. */
+    default boolean takesRestOfPath() {
+        return false;
+    }
 }

@@ -4,6 +4,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.windlass.edge.request.Problem;
@@ -70,12 +71,17 @@ public final class RequestRouter implements Routes {
     @Override
     public void add(String method, String path, HttpHandler handler) {
         List<String> names = PARAMETER.matcher(path).results().map(one -> one.group(1)).toList();
-        web.route(PARAMETER.matcher(path).replaceAll(":$1"))
-                .useNormalizedPath(false)
+        boolean isOpenEnded = handler.takesRestOfPath();
+        Route route =
+                isOpenEnded
+                        ? web.routeWithRegex(PARAMETER.matcher(path).replaceAll("(?<$1>.+)"))
+                        : web.route(PARAMETER.matcher(path).replaceAll(":$1"));
+        route.useNormalizedPath(false)
                 .handler(
                         context -> {
                             HttpServerRequest request = context.request();
-                            if (request.path().endsWith("/") != path.endsWith("/")) {
+                            if (!isOpenEnded
+                                    && request.path().endsWith("/") != path.endsWith("/")) {
                                 context.next();
                             } else if (method(request).equals(method)) {
                                 open(

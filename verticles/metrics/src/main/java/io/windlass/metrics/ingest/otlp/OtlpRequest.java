@@ -1,0 +1,243 @@
+package io.windlass.metrics.ingest.otlp;
+
+import io.windlass.metrics.ingest.Fields;
+import io.windlass.metrics.ingest.MetricMetadata;
+import io.windlass.metrics.ingest.RemoteWrite;
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.tsdb.Arrival;
+import io.windlass.metrics.tsdb.SampleBatch;
+import io.windlass.metrics.tsdb.WireException;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Stores one export request. Not thread-safe.
+ *
+ * <pre>
+ *   request            1: resource metrics
+ *   resource metrics   1: resource | 2: scope metrics
+ *   resource           1: attributes
+ *   scope metrics      2: metrics
+ *   metric             1: name | 2: description | 3: unit | data, see {@link PointKind}
+ *   data               1: data points
+ * </pre>
+ */
+public final class OtlpRequest {
+    private static final String NAME = "service.name";
+    private static final String NAMESPACE = "service.namespace";
+    private static final String INSTANCE = "service.instance.id";
+    private static final Set<String> IDENTIFYING = Set.of(NAME, NAMESPACE, INSTANCE);
+
+    /** Half of the lookback, so that each sample finds one of {@code target_info}. */
+    private static final long INFO_MILLIS = 150_000;
+
+    /** Buckets repeat the labels of their point, and points those of their resource. */
+    private static final long LABEL_BYTES_MAX = 256L << 20;
+
+    private static final int NAME_CHARS_MAX = 1_024;
+    private static final int REASONS_MAX = 10;
+    private static final int TIME_BYTES = 80;
+
+    private final RemoteWrite write;
+    private final int tenant;
+    private final Arrival arrival;
+    private final Set<String> reasons = new LinkedHashSet<>();
+
+    /** The earliest time of the current resource's points in each {@link #INFO_MILLIS}. */
+    private final Map<Long, Long> infoTimes = new TreeMap<>();
+
+    private long newestMillis;
+    private long points;
+    private long rejected;
+    private long labelBytes;
+
+    /**
+     * The partial success of a request.
+     *
+     * @param message empty if everything is stored
+     */
+    public record Rejected(long dataPoints, String message) {}
+
+    /** Prepares a request whose memory {@code arrival} counts. */
+    public OtlpRequest(RemoteWrite write, int tenant, Arrival arrival) {
+        this.write = write;
+        this.tenant = tenant;
+        this.arrival = arrival;
+    }
+
+    /**
+     * Stores the data points that have a translation.
+     *
+     * @throws WireException if the message is malformed; nothing is stored
+     */
+    public Rejected store(byte[] message) throws IOException {
+        RemoteWrite.Refused refused =
+                write.store(
+                        tenant,
+                        arrival,
+                        batch -> new Fields(message).each(1, one -> resource(one, batch)));
+        refused.reason().ifPresent(reasons::add);
+        return new Rejected(
+                Math.min(points, rejected + refused.samples()), String.join("; ", reasons));
+    }
+
+    private void resource(Fields all, SampleBatch batch) {
+        Fields resource = all.message(1);
+        Optional<Map<String, String>> target = target(resource);
+        infoTimes.clear();
+        newestMillis = 0;
+        all.each(2, scope -> scope.each(2, metric -> metric(metric, target, batch)));
+        if (!infoTimes.isEmpty()) {
+            target.filter(labels -> !labels.isEmpty())
+                    .ifPresent(labels -> info(resource, labels, batch));
+        }
+    }
+
+    /** The labels {@code job} and {@code instance}; empty if they cannot be made. */
+    private Optional<Map<String, String>> target(Fields resource) {
+        try {
+            Map<String, String> service = Attributes.read(resource, 1, IDENTIFYING::contains);
+            Map<String, String> labels = new TreeMap<>();
+            if (service.containsKey(NAME)) {
+                String prefix = service.containsKey(NAMESPACE) ? service.get(NAMESPACE) + "/" : "";
+                labels.put("job", prefix + service.get(NAME));
+            }
+            if (service.containsKey(INSTANCE)) {
+                labels.put("instance", service.get(INSTANCE));
+            }
+            return Optional.of(labels);
+        } catch (Untranslatable why) {
+            return Optional.empty();
+        }
+    }
+
+    private void info(Fields resource, Map<String, String> target, SampleBatch batch) {
+        try {
+            Map<String, String> labels =
+                    Attributes.labels(
+                            Attributes.read(resource, 1, key -> !IDENTIFYING.contains(key)));
+            if (!labels.isEmpty()) {
+                labels.putAll(target);
+                series(named("target_info", labels), batch);
+                infoTimes.values().stream()
+                        .filter(time -> time < newestMillis)
+                        .forEach(time -> batch.add(time, 1));
+                batch.add(newestMillis, 1);
+            }
+        } catch (Untranslatable why) {
+            note("target_info", why);
+        }
+    }
+
+    private void metric(Fields metric, Optional<Map<String, String>> target, SampleBatch batch) {
+        for (PointKind kind : PointKind.values()) {
+            metric.find(kind.data).ifPresent(data -> data(metric, kind, data, target, batch));
+        }
+    }
+
+    private void data(
+            Fields metric,
+            PointKind kind,
+            Fields data,
+            Optional<Map<String, String>> target,
+            SampleBatch batch) {
+        String given = metric.text(1);
+        String unit = metric.text(3);
+        String type = kind.type(data);
+        boolean isLong = given.length() + unit.length() > NAME_CHARS_MAX;
+        String name = isLong ? "" : OtlpNames.metric(given, unit, type);
+        String shown = isLong ? "a metric" : given;
+        Optional<String> fault = fault(name, kind.isCumulative(data), target.isPresent());
+        if (fault.isPresent()) {
+            data.each(1, point -> reject());
+            note(shown, new Untranslatable(fault.get()));
+            return;
+        }
+        write.describe(
+                tenant, name, new MetricMetadata.Entry(type, metric.text(2), OtlpNames.unit(unit)));
+        data.each(
+                1,
+                point -> {
+                    try {
+                        point(name, kind, point, target.orElseThrow(), batch);
+                    } catch (Untranslatable why) {
+                        reject();
+                        note(shown, why);
+                    }
+                });
+    }
+
+    private static Optional<String> fault(String name, boolean isCumulative, boolean hasTarget) {
+        if (name.isEmpty()) {
+            return Optional.of(
+                    "a name needs a letter or digit, and with its unit at most "
+                            + NAME_CHARS_MAX
+                            + " characters");
+        }
+        if (!isCumulative) {
+            return Optional.of(
+                    "its temporality is not cumulative: set"
+                            + " OTEL_EXPORTER_OTLP_METRICS_TEMPORALITY_PREFERENCE=cumulative");
+        }
+        return hasTarget ? Optional.empty() : Optional.of("the name of its service is too long");
+    }
+
+    private void point(
+            String name,
+            PointKind kind,
+            Fields fields,
+            Map<String, String> target,
+            SampleBatch batch) {
+        Map<String, String> labels =
+                Attributes.labels(Attributes.read(fields, kind.attributes, key -> true));
+        labels.putAll(target);
+        Labels all = named(name, labels);
+        DataPoint point = new DataPoint(kind, fields, batch, one -> series(one, batch));
+        int before = batch.size();
+        point.add(all);
+        if (kind == PointKind.EXPONENTIAL) {
+            count((long) all.bytes() * (batch.size() - before));
+        }
+        points++;
+        long time = point.timeMillis();
+        if (!infoTimes.containsKey(time / INFO_MILLIS)) {
+            arrival.take(TIME_BYTES);
+        }
+        infoTimes.merge(time / INFO_MILLIS, time, Math::min);
+        newestMillis = Math.max(newestMillis, time);
+    }
+
+    private static Labels named(String name, Map<String, String> labels) {
+        labels.put(Labels.METRIC, name);
+        return Labels.of(labels);
+    }
+
+    private void series(Labels labels, SampleBatch batch) {
+        byte[] key = SampleBatch.key(labels);
+        count(key.length);
+        batch.series(key, 0, key.length);
+    }
+
+    private void count(long bytes) {
+        labelBytes += bytes;
+        if (labelBytes > LABEL_BYTES_MAX) {
+            throw new WireException(
+                    "the labels of all samples have more than 256 MiB: send fewer at a time");
+        }
+    }
+
+    private void reject() {
+        points++;
+        rejected++;
+    }
+
+    private void note(String metric, Untranslatable why) {
+        if (reasons.size() < REASONS_MAX) {
+            reasons.add(metric + ": " + why.getMessage());
+        }
+    }
+}
