@@ -12,8 +12,6 @@ import java.util.regex.Pattern;
 
 /** The kinds of field that every feature can use. */
 public final class FieldTypes {
-    private static final Pattern DIGITS = Pattern.compile("^[0-9]{1,18}$");
-
     private FieldTypes() {}
 
     /** A text that matches {@code pattern}; {@code code} is the error if it does not match. */
@@ -137,17 +135,10 @@ public final class FieldTypes {
         }
     }
 
-    /** Like {@link #whole}, for a path or query parameter, which arrives as a string of digits. */
+    /** Like {@link #whole}, for a path or query parameter, which arrives as a string. */
     public static FieldType<Long> digits(long min, long max) {
         FieldType<Long> whole = whole(min, max);
-        return new Simple<>(
-                (name, raw) ->
-                        whole.read(
-                                name,
-                                raw instanceof String text && DIGITS.matcher(text).matches()
-                                        ? Long.valueOf(text)
-                                        : raw),
-                whole.schema());
+        return new Simple<>((name, raw) -> whole.read(name, PlainText.raw(raw)), whole.schema());
     }
 
     /** A pagination cursor: a string for clients, an offset for the feature. */

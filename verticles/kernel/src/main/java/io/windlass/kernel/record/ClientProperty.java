@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.PlainText;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.rule.CommandId;

@@ -5,6 +5,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.field.PlainText;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.TimeType;
 import io.windlass.kernel.rule.CommandId;
