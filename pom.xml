@@ -95,6 +95,7 @@
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <stripe.version>33.2.0</stripe.version>
     <gson.version>2.10.1</gson.version>
+    <opening-hours.version>0.29.0</opening-hours.version>
     <picocli.version>4.7.7</picocli.version>
     <prowide.version>SRU2025-10.3.14</prowide.version>
     <re2j.version>1.8</re2j.version>
@@ -381,6 +382,17 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>ch.poole</groupId>
+        <artifactId>OpeningHoursParser</artifactId>
+        <version>${opening-hours.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.jetbrains</groupId>
+            <artifactId>annotations</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- Commons CSV needs this version; another library brings an older one. -->
       <dependency>

@@ -36,6 +36,7 @@ final class Libraries {
                 library("AWS SDK", List.of("software.amazon"), "edge.external.s3"),
                 library("Aircompressor", List.of("io.airlift"), "metrics.remote"),
                 library("Prowide", List.of("com.prowidesoftware"), "server.imports"),
+                library("OpeningHoursParser", List.of("ch.poole"), "features.places"),
                 library("RE2/J", List.of("com.google.re2j"), "metrics.promql"),
                 library("Redis", List.of("io.vertx.redis"), "edge.external.redis"));
     }

@@ -9,6 +9,7 @@ import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Tenant;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -67,9 +68,7 @@ record Business(Id id, Details details, long categoryNumber, long hoursNumber)
                             type = OpeningHoursType.class)
                     Optional<String> hours,
             @Property(
-                            value =
-                                    "The time zone of the hours; by default derived from the"
-                                            + " longitude.",
+                            value = "The time zone of the hours; by default that of the place.",
                             example = "Europe/Vienna",
                             type = TimeZoneType.class)
                     Optional<String> timeZone) {
@@ -80,7 +79,7 @@ record Business(Id id, Details details, long categoryNumber, long hoursNumber)
     }
 
     static Business of(Id id, Details details) {
-        String zone = details.timeZone().orElseGet(() -> OpeningHours.zone(details.longitude()));
+        String zone = details.timeZone().orElseGet(() -> solarOffset(details.longitude()));
         return new Business(
                 id,
                 details,
@@ -102,17 +101,14 @@ record Business(Id id, Details details, long categoryNumber, long hoursNumber)
         return hash.high() == 0 ? 1 : hash.high();
     }
 
-    /** The parsed opening hours, if any. */
-    Optional<OpeningHours> openingHours() {
-        return details.hours()
-                .map(
-                        hours ->
-                                OpeningHours.of(
-                                        hours,
-                                        details.timeZone()
-                                                .orElseGet(
-                                                        () ->
-                                                                OpeningHours.zone(
-                                                                        details.longitude()))));
+    /** One hour per 15 degrees. Released rows have it in their hash; it tells no time. */
+    private static String solarOffset(long longitudeUnits) {
+        double degrees = (double) longitudeUnits / Coordinates.UNITS_PER_DEGREE;
+        return ZoneOffset.ofHours((int) StrictMath.rint(degrees / 15)).getId();
+    }
+
+    /** See {@link Openings#key}. */
+    long openingKey() {
+        return Openings.key(hoursNumber, details.timeZone().isPresent(), details.place());
     }
 }

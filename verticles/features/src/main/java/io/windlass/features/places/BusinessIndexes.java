@@ -16,22 +16,13 @@ import java.util.Optional;
  * tenant, and per category of that tenant.
  */
 final class BusinessIndexes implements RecordFollower<Business> {
-    /** The capacity of the {@code open} cache, which is also cleared every minute. */
-    private static final int HOURS_MAX = 100_000;
-
-    private static final long NANOS_PER_MINUTE = 60_000_000_000L;
-    private static final int ENTRY_BYTES = 100;
-
     private final Records<Business.Id, Business> rows;
     private final Map<Area, Map<IndexKind, PointIndex>> areas = new HashMap<>();
 
     /** The hash of the opening hours, indexed by row number. */
     private long[] hours = {};
 
-    /** Caches, by hash of the opening hours, whether they include {@code openMinute}. */
-    private final Map<Long, Boolean> open = new HashMap<>();
-
-    private long openMinute;
+    private final Openings openings = new Openings();
     private long memoryBytes;
 
     /**
@@ -57,14 +48,14 @@ final class BusinessIndexes implements RecordFollower<Business> {
         if (row >= hours.length) {
             hours = Arrays.copyOf(hours, Math.max(1_024, row + row / 2));
         }
-        hours[row] = business.hoursNumber();
+        hours[row] = business.openingKey();
         long geohash = business.details().place().geohash();
         forEachArea(business, index -> index.add(geohash, row));
     }
 
     @Override
     public long memoryBytes() {
-        return memoryBytes + (long) hours.length * Long.BYTES + (long) open.size() * ENTRY_BYTES;
+        return memoryBytes + (long) hours.length * Long.BYTES + openings.memoryBytes();
     }
 
     /**
@@ -112,15 +103,7 @@ final class BusinessIndexes implements RecordFollower<Business> {
     }
 
     private boolean isOpen(int row, long timeNanos) {
-        long minute = timeNanos / NANOS_PER_MINUTE;
-        if (minute != openMinute || open.size() >= HOURS_MAX) {
-            open.clear();
-            openMinute = minute;
-        }
-        return hours[row] != 0
-                && open.computeIfAbsent(
-                        hours[row],
-                        unused -> rows.at(row).openingHours().orElseThrow().isOpen(timeNanos));
+        return openings.at(timeNanos, hours[row], () -> rows.at(row)) == Opening.OPEN;
     }
 
     /** Filters businesses by opening hours, and orders equidistant ones by id. */

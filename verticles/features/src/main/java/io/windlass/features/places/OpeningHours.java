@@ -1,200 +1,231 @@
 package io.windlass.features.places;
 
-import io.windlass.base.geo.Coordinates;
-import java.time.DateTimeException;
-import java.time.DayOfWeek;
+import ch.poole.openinghoursparser.OpeningHoursParser;
+import ch.poole.openinghoursparser.ParseException;
+import ch.poole.openinghoursparser.Rule;
+import ch.poole.openinghoursparser.RuleModifier;
+import ch.poole.openinghoursparser.TimeSpan;
+import ch.poole.openinghoursparser.TokenMgrError;
+import java.io.StringReader;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Weekly opening hours in the common subset of OpenStreetMap's {@code opening_hours} syntax. A
- * later rule overrides earlier ones for its days, and {@code off} means closed. Holiday rules are
- * ignored and seasons are unsupported. Only searches evaluate the hours; commands never do.
+ * Opening hours in OpenStreetMap's {@code opening_hours} grammar. A range across midnight belongs
+ * to the day on which it begins. Only answers evaluate the hours; commands and events never do, so
+ * another version of the parser leads to the same rows.
  */
 final class OpeningHours {
-    private static final int DAYS = 7;
     private static final int HOUR = 60;
-    private static final int NOON = 12;
     private static final int DAY = 24 * HOUR;
-    private static final int DEGREES_PER_HOUR = 15;
-    private static final int DAY_LETTERS_MIN = 2;
 
-    private static final String ALWAYS = "24/7";
+    /** How long after an open end ({@code 18:00+}) the business may still be open. */
+    private static final int OPEN_END = 10 * HOUR;
 
-    /** Matches rules for public and school holidays, which are ignored. */
-    private static final String HOLIDAYS = "(?i)(PH|SH)\\b.*";
+    /** The times of the sun are not computed: such a range may last until the next noon. */
+    private static final int SUN_END = DAY + DAY / 2;
 
-    /** A comma between two rules, rather than between two times. */
-    private static final Pattern NEXT_DAYS = Pattern.compile("(?<=[0-9mM])\\s*,\\s*(?=\\p{Alpha})");
+    private static final long NANOS_PER_MINUTE = 60_000_000_000L;
 
-    private static final Pattern RULE =
-            Pattern.compile("(?i)([a-z][a-z ,.-]*?)?[ :]*((?:[0-9].*)|off|closed)");
+    private final List<Rule> rules;
 
-    /** Captures hours, minutes and am/pm. */
-    private static final String TIME = "([0-9]{1,2})(?:[:.]([0-9]{2}))?(?: ?([ap])\\.?m\\.?)?";
-
-    private static final Pattern TIMES = Pattern.compile("(?i)" + TIME + " ?- ?" + TIME);
-
-    private static final Pattern WHOLE_DAY = Pattern.compile("(?i)(open )?24 hours");
-
-    /** Spaces and dashes as maps and word processors write them. */
-    private static final Pattern SPACE = Pattern.compile("[\\u00a0\\u2009\\u202f]");
-
-    private static final Pattern DASH = Pattern.compile("[\\u2013\\u2014]");
-
-    private final List<List<Span>> week = new ArrayList<>(Collections.nCopies(DAYS, List.of()));
-    private final ZoneId zone;
-
-    /** Minutes since midnight; an end may be on the next day. */
-    private record Span(int from, int to) {}
-
-    private OpeningHours(ZoneId zone) {
-        this.zone = zone;
+    private OpeningHours(List<Rule> rules) {
+        this.rules = rules;
     }
 
-    /** Parses {@code text}, which must pass {@link #isReadable}, as local times in {@code zone}. */
-    static OpeningHours of(String text, String zone) {
-        OpeningHours hours = new OpeningHours(zoneOf(zone).orElse(ZoneOffset.UTC));
-        hours.read(text);
-        return hours;
+    /** Stops at the first error; collecting all of them takes ten times as long. */
+    private static final class Parser extends OpeningHoursParser {
+        Parser(String text) {
+            super(new StringReader(text));
+        }
+
+        @Override
+        public ParseException generateParseException() {
+            throw new IllegalArgumentException("no opening hours");
+        }
     }
 
-    static boolean isReadable(String text) {
-        return new OpeningHours(ZoneOffset.UTC).read(text);
+    /** Parses {@code text}; empty if it is not understood. */
+    static Optional<OpeningHours> of(String text) {
+        return HoursSpelling.of(text)
+                .flatMap(OpeningHours::parse)
+                .filter(rules -> rules.stream().allMatch(OpeningHours::isUnderstood))
+                .filter(rules -> !rules.stream().allMatch(OpeningHours::isOnlyAnException))
+                .map(OpeningHours::new);
     }
 
-    /** Looks up a time zone by name. */
-    static Optional<ZoneId> zoneOf(String name) {
+    private static Optional<List<Rule>> parse(String text) {
         try {
-            return Optional.of(ZoneId.of(name));
-        } catch (DateTimeException unknown) {
+            return Optional.of(new Parser(text).rules(false));
+        } catch (ParseException | TokenMgrError | IllegalArgumentException notHours) {
             return Optional.empty();
         }
     }
 
-    /** Approximates the time zone as one hour per 15 degrees of longitude. */
-    static String zone(long longitudeUnits) {
-        double degrees = (double) longitudeUnits / Coordinates.UNITS_PER_DEGREE;
-        return ZoneOffset.ofHours((int) StrictMath.rint(degrees / DEGREES_PER_HOUR)).getId();
+    private static boolean isUnderstood(Rule rule) {
+        return !rule.isEmpty()
+                && RuleDays.areUnderstood(rule)
+                && (rule.getTimes() == null
+                        || rule.getTimes().stream().allMatch(OpeningHours::isRange));
     }
 
-    boolean isOpen(long timeNanos) {
-        ZonedDateTime time = Instant.ofEpochSecond(0, timeNanos).atZone(zone);
+    /** Points in time are for timetables. */
+    private static boolean isRange(TimeSpan span) {
+        return span.getInterval() == 0 && (hasEnd(span) || span.isOpenEnded());
+    }
+
+    private static boolean hasEnd(TimeSpan span) {
+        return span.getEnd() != TimeSpan.UNDEFINED_TIME || span.getEndEvent() != null;
+    }
+
+    /** {@code Su off} alone says nothing about the other days. */
+    private static boolean isOnlyAnException(Rule rule) {
+        return meaning(rule) == Opening.CLOSED
+                && (RuleDays.areNamed(rule) || rule.getTimes() != null);
+    }
+
+    /** The state at a time, as far as it is the same in all {@code zones}. */
+    Opening at(long timeNanos, List<ZoneId> zones) {
+        Instant time = Instant.ofEpochSecond(0, timeNanos);
+        return zones.stream()
+                .map(zone -> LocalDateTime.ofInstant(time, zone))
+                .map(local -> at(local, false).either(at(local, true)))
+                .reduce(Opening::either)
+                .orElse(Opening.UNKNOWN);
+    }
+
+    /** The nanoseconds after {@code timeNanos} for which {@link #at} cannot change. */
+    long steadyNanos(long timeNanos, List<ZoneId> zones) {
+        Instant time = Instant.ofEpochSecond(0, timeNanos);
+        long steady = DAY * NANOS_PER_MINUTE;
+        for (ZoneId zone : zones) {
+            long now = LocalTime.ofInstant(time, zone).toNanoOfDay();
+            long next =
+                    changes()
+                            .mapToLong(minute -> Math.floorMod(minute, DAY) * NANOS_PER_MINUTE)
+                            .filter(change -> change > now)
+                            .min()
+                            .orElse(DAY * NANOS_PER_MINUTE);
+            steady = Math.min(steady, next - now);
+            ZoneOffsetTransition shift = zone.getRules().nextTransition(time);
+            if (shift != null && shift.getInstant().isBefore(time.plusNanos(steady))) {
+                steady = Duration.between(time, shift.getInstant()).toNanos();
+            }
+        }
+        return steady;
+    }
+
+    /** The minutes at which the state may change, besides midnight. */
+    private IntStream changes() {
+        return rules.stream()
+                .flatMap(rule -> Stream.ofNullable(rule.getTimes()).flatMap(List::stream))
+                .flatMapToInt(
+                        span ->
+                                IntStream.of(
+                                        span.getStart(),
+                                        end(span),
+                                        isBySun(span) ? SUN_END : end(span),
+                                        span.isOpenEnded() ? end(span) + OPEN_END : end(span)));
+    }
+
+    private Opening at(LocalDateTime time, boolean isSchoolHoliday) {
+        LocalDate day = time.toLocalDate();
         int minute = time.getHour() * HOUR + time.getMinute();
-        int day = time.getDayOfWeek().getValue() - 1;
-        return isOpen(day, minute) || isOpen((day + DAYS - 1) % DAYS, minute + DAY);
+        Opening today = on(day, minute, isSchoolHoliday).orElse(Opening.CLOSED);
+        return on(day.minusDays(1), minute + DAY, isSchoolHoliday)
+                .map(night -> night == Opening.UNKNOWN && today == Opening.OPEN ? today : night)
+                .orElse(today);
     }
 
-    private boolean isOpen(int day, int minute) {
-        return week.get(day).stream().anyMatch(span -> span.from <= minute && minute < span.to);
+    /** The state by the rules for {@code day}; empty if none of their ranges has the minute. */
+    private Optional<Opening> on(LocalDate day, int minute, boolean isSchoolHoliday) {
+        Optional<Opening> state = Optional.empty();
+        for (int i = 0; i < rules.size(); i++) {
+            Rule rule = rules.get(i);
+            if (!RuleDays.include(rule, day, isSchoolHoliday)
+                    || (rule.isFallBack() && (state.isPresent() || minute >= DAY))) {
+                continue;
+            }
+            if (replacesTheDay(i)) {
+                state = Optional.empty();
+            }
+            Opening range = range(rule, minute);
+            if (range == Opening.OPEN) {
+                state = Optional.of(meaning(rule));
+            } else if (range == Opening.UNKNOWN) {
+                state = Optional.of(meaning(rule).either(state.orElse(Opening.CLOSED)));
+            }
+        }
+        return state;
     }
 
-    private boolean read(String text) {
-        String plain = DASH.matcher(SPACE.matcher(text).replaceAll(" ")).replaceAll("-");
-        String times = WHOLE_DAY.matcher(plain).replaceAll("00:00-24:00");
-        String rules = NEXT_DAYS.matcher(times).replaceAll(";");
-        for (String rule : rules.split(";", -1)) {
-            if (!rule.isBlank() && !readRule(rule.strip())) {
-                return false;
-            }
+    private boolean replacesTheDay(int index) {
+        Rule rule = rules.get(index);
+        if (meaning(rule) == Opening.CLOSED) {
+            return rule.getTimes() == null;
         }
-        return !text.isBlank();
+        return !rule.isAdditive()
+                && (RuleDays.areNamed(rule)
+                        || index == 0
+                        || !RuleDays.areNamed(rules.get(index - 1)));
     }
 
-    private boolean readRule(String rule) {
-        if (rule.matches(HOLIDAYS)) {
-            return true;
+    /** A comment without {@code open} or {@code off} is a condition that no program can check. */
+    private static Opening meaning(Rule rule) {
+        RuleModifier modifier = rule.getModifier();
+        if (rule.getComment() != null || (modifier != null && modifier.getModifier() == null)) {
+            return Opening.UNKNOWN;
         }
-        if (rule.equals(ALWAYS)) {
-            Collections.fill(week, List.of(new Span(0, DAY)));
-            return true;
-        }
-        Matcher parts = RULE.matcher(rule);
-        if (!parts.matches()) {
-            return false;
-        }
-        Optional<List<Span>> spans = spans(parts.group(2));
-        Optional<List<Integer>> days = days(Optional.ofNullable(parts.group(1)).orElse("Mo-Su"));
-        if (spans.isEmpty() || days.isEmpty()) {
-            return false;
-        }
-        days.get().forEach(day -> week.set(day, spans.get()));
-        return true;
+        return modifier == null
+                ? Opening.OPEN
+                : switch (modifier.getModifier()) {
+                    case OPEN -> Opening.OPEN;
+                    case CLOSED, OFF -> Opening.CLOSED;
+                    case UNKNOWN -> Opening.UNKNOWN;
+                };
     }
 
-    private static Optional<List<Span>> spans(String text) {
-        List<Span> spans = new ArrayList<>();
-        if (!Character.isDigit(text.charAt(0))) {
-            return Optional.of(spans);
+    /** {@code OPEN} if one of the rule's ranges has the minute, {@code UNKNOWN} if one may. */
+    private static Opening range(Rule rule, int minute) {
+        if (rule.getTimes() == null) {
+            return minute < DAY ? Opening.OPEN : Opening.CLOSED;
         }
-        for (String one : text.split(",", -1)) {
-            Matcher times = TIMES.matcher(one.strip());
-            if (!times.matches()) {
-                return Optional.empty();
+        boolean isPossible = false;
+        for (TimeSpan span : rule.getTimes()) {
+            int from = span.getStart();
+            int to = end(span);
+            if (isBySun(span)) {
+                isPossible |= isPossibleBySun(span, minute);
+            } else if (from <= minute && minute < to) {
+                return Opening.OPEN;
+            } else {
+                isPossible |= span.isOpenEnded() && to <= minute && minute < to + OPEN_END;
             }
-            int to = minutes(times, 4, times.group(6));
-            int from = minutes(times, 1, times.group(3));
-            if (times.group(3) == null && times.group(6) != null) {
-                // The start inherits am/pm if that keeps it before the end: 5-9 pm, but not 9-5 pm.
-                int same = minutes(times, 1, times.group(6));
-                from = same < to ? same : from;
-            }
-            if (from > DAY || to > 2 * DAY) {
-                return Optional.empty();
-            }
-            spans.add(new Span(from, to <= from ? to + DAY : to));
         }
-        return Optional.of(spans);
+        return isPossible ? Opening.UNKNOWN : Opening.CLOSED;
     }
 
-    /**
-     * The minutes since midnight.
-     *
-     * @param group the capture group of the hours
-     * @param half "a" or "p"; null for 24-hour times
-     */
-    private static int minutes(Matcher times, int group, String half) {
-        int hours = Integer.parseInt(times.group(group));
-        String minutes = times.group(group + 1);
-        if (half != null) {
-            hours = hours % NOON + ("p".equalsIgnoreCase(half) ? NOON : 0);
+    private static int end(TimeSpan span) {
+        if (!hasEnd(span)) {
+            return span.getStart();
         }
-        return hours * HOUR + (minutes == null ? 0 : Integer.parseInt(minutes));
+        return span.getEnd() + (span.getEnd() <= span.getStart() ? DAY : 0);
     }
 
-    private static Optional<List<Integer>> days(String text) {
-        List<Integer> days = new ArrayList<>();
-        for (String part : text.replace(',', ' ').strip().split(" +", -1)) {
-            String[] ends = part.split("-", -1);
-            int first = day(ends[0]);
-            int last = day(ends[ends.length - 1]);
-            if (ends.length > 2 || first < 0 || last < 0) {
-                return Optional.empty();
-            }
-            for (int i = 0; i <= (last - first + DAYS) % DAYS; i++) {
-                days.add((first + i) % DAYS);
-            }
-        }
-        return Optional.of(days);
+    private static boolean isBySun(TimeSpan span) {
+        return span.getStartEvent() != null || span.getEndEvent() != null;
     }
 
-    /** Parses a day's name or its prefix; returns 0 for Monday, or -1 if no day matches. */
-    private static int day(String letters) {
-        String name = letters.replace(".", "").toUpperCase(Locale.ROOT);
-        for (DayOfWeek day : DayOfWeek.values()) {
-            if (name.length() >= DAY_LETTERS_MIN && day.name().startsWith(name)) {
-                return day.getValue() - 1;
-            }
-        }
-        return -1;
+    private static boolean isPossibleBySun(TimeSpan span, int minute) {
+        return minute < SUN_END && (span.getStartEvent() != null || span.getStart() <= minute);
     }
 }

@@ -1,12 +1,18 @@
 package io.windlass.features.places;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.kernel.feature.contract.Seeds;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,29 +48,130 @@ class OpeningHoursTest {
                 "Mo 10 pm-2 am                 | 06T01:59 | true",
                 "Mo 12 am-12 pm                | 05T12:00 | false",
                 "Monday: Open 24 hours         | 05T00:00 | true",
+                "Monday 8:0-18:30; Friday 0:0-0:0 | 05T18:29 | true",
+                "Monday 8:0-18:30; Friday 0:0-0:0 | 09T03:00 | true",
+                "PH,Mo-Su 10:00-22:00          | 05T12:00 | true",
+                "Mo-Su 11:00-15:00, Mo-Su 18:00-22:00 | 05T12:00 | true",
+                "Mo-Su 11:00-15:00; Mo-Su 18:00-22:00 | 05T12:00 | false",
+                "Mo-Sa 09:00-18:00; Su,PH off  | 10T12:00 | true",
+                "Mo-Su 09:00-18:00; Su,PH off  | 11T12:00 | false",
+                "Mo-Fr 08:00-18:00; 12:00-13:00 off | 05T12:30 | false",
+                "Mo-Fr 08:00-18:00; 12:00-13:00 off | 05T13:30 | true",
+                "Mo-Sa 18:00-02:00; Su off     | 11T01:00 | true",
+                "18:00-02:00; Sa off           | 11T01:00 | false",
+                "Apr-Oct Mo-Su 10:00-18:00     | 05T12:00 | true",
+                "Oct-Apr 10:00-18:00           | 05T12:00 | false",
+                "Dec 01-Jul 05 10:00-18:00     | 05T12:00 | true",
+                "Mo-Su 11-22; Jul 4-6 off      | 05T12:00 | false",
+                "Mo-Su 11-22; Jul 4-6 off      | 07T12:00 | true",
+                "24/7; easter +99 days off     | 05T12:00 | false",
+                "24/7; 2026 Jul 05 off         | 05T12:00 | true",
+                "week 01-53/2 Mo 10:00-18:00   | 05T12:00 | true",
+                "week 01-53/2 Mo 10:00-18:00   | 12T12:00 | false",
+                "Mo[1] 10:00-18:00             | 12T12:00 | false",
+                "Mo[-1] 10:00-18:00            | 26T12:00 | true",
+                "Tu-Sa 18:00+                  | 06T17:00 | false",
+                "Tu-Sa 18:00-22:00+            | 06T21:00 | true",
+                "Mo-Fr 09:00-17:00;            | 05T09:00 | true",
             })
     void hoursHoldAsTheyAreWritten(String hours, String time, boolean isOpen) {
-        assertTrue(OpeningHours.isReadable(hours));
-        assertEquals(isOpen, OpeningHours.of(hours, ZONE).isOpen(nanos(time, ZONE)));
+        assertEquals(isOpen ? Opening.OPEN : Opening.CLOSED, at(hours, time, ZONE, ZONE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Mo 10:00+",
+                "Mo 08:00-11:00+",
+                "sunrise-sunset",
+                "Mo 10:00-14:00 \"by appointment\"",
+                "Tu 10:00-14:00 || \"call us\"",
+                "Mo-Fr 08:00-16:00; SH off"
+            })
+    void whatTheHoursLeaveOpenIsUnknown(String hours) {
+        assertEquals(Opening.UNKNOWN, at(hours, "05T12:00", ZONE, ZONE));
     }
 
     @Test
     void summerTimeIsThatOfTheZone() {
-        OpeningHours hours = OpeningHours.of("09:00-10:00", ZONE);
-        assertTrue(hours.isOpen(nanos("05T07:30", "UTC")));
-        assertFalse(hours.isOpen(nanos("05T08:30", "UTC")));
+        assertEquals(Opening.OPEN, at("09:00-10:00", "05T07:30", "UTC", ZONE));
+        assertEquals(Opening.CLOSED, at("09:00-10:00", "05T08:30", "UTC", ZONE));
     }
 
     @Test
-    void withoutAZoneTheSunTellsTheTime() {
-        assertEquals("+01:00", OpeningHours.zone(163_000_000));
-        assertEquals("-12:00", OpeningHours.zone(-1_800_000_000));
+    void atABorderOnlyWhatHoldsOnBothSidesIsKnown() {
+        String[] zones = {"Europe/Lisbon", "Europe/Madrid"};
+        assertEquals(Opening.OPEN, at("09:00-17:00", "05T12:00", ZONE, zones));
+        assertEquals(Opening.UNKNOWN, at("09:00-17:00", "05T09:30", ZONE, zones));
+        assertEquals(Opening.UNKNOWN, at("09:00-17:00", "05T12:00", ZONE));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", " ", "sometimes", "Mo-Fr", "Xx 09:00-17:00", "9", "25:00-26:00"})
-    void whatIsNoTimeIsNotReadable(String hours) {
-        assertFalse(OpeningHours.isReadable(hours));
+    @ValueSource(
+            strings = {
+                "",
+                " ",
+                ";",
+                "sometimes",
+                "Xx 09:00-17:00",
+                "9",
+                "25:00-26:00",
+                "Mo 9-5",
+                "Mo 9:00-5:00",
+                "Mo 9.5-17",
+                "Su off",
+                "Mo 10:00",
+                "Mo 09:00-99:00"
+            })
+    void whatIsUnclearIsNotUnderstood(String hours) {
+        assertEquals(Optional.empty(), OpeningHours.of(hours));
+    }
+
+    @Seeds(10)
+    void noTextMakesTheEvaluationFail(long seed) {
+        String[] words =
+                ("Mo Su Mo-Fr PH SH Jan Dec Feb easter week 2027 9999 0 01 29 31 53 99999999999"
+                                + " 10:00 24:00 47:00 10:00-12:00 sunset ( ) [ ] [1] [-1] - - + / , ,"
+                                + " ; : || off open days \" 24/7 pm \\u é")
+                        .split(" ", -1);
+        Random random = new Random(seed);
+        for (int i = 0; i < 300; i++) {
+            String text =
+                    random.ints(1 + random.nextInt(6), 0, words.length)
+                            .mapToObj(word -> words[word])
+                            .collect(Collectors.joining(random.nextBoolean() ? " " : ""));
+            assertDoesNotThrow(
+                    () -> OpeningHours.of(text).map(one -> one.at(0, List.of(ZoneId.of(ZONE)))),
+                    text);
+        }
+    }
+
+    /** Summer time ends on 31 October 2027. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Sa 18:05-02:30; Su 09:10-12:00", "Fr 17:20+", "Sa 10:00-sunset", "Oct 31"})
+    void aStateHoldsForAsLongAsItIsSaidToBeSteady(String text) {
+        OpeningHours hours = OpeningHours.of(text).orElseThrow();
+        List<ZoneId> zones = List.of(ZoneId.of(ZONE), ZoneId.of("Europe/Kiev"));
+        long time = Instant.parse("2027-10-29T00:00:00Z").getEpochSecond() * 1_000_000_000L;
+        long until = time;
+        Opening state = Opening.UNKNOWN;
+        int evaluations = 0;
+        for (int minute = 0; minute < 4 * 24 * 60; minute++, time += 60_000_000_000L) {
+            if (time >= until) {
+                state = hours.at(time, zones);
+                until = time + hours.steadyNanos(time, zones);
+                evaluations++;
+            }
+            assertEquals(hours.at(time, zones), state, "minute " + minute);
+        }
+        assertTrue(evaluations < 50, evaluations + " evaluations");
+    }
+
+    private static Opening at(String hours, String time, String clock, String... zones) {
+        return OpeningHours.of(hours)
+                .orElseThrow()
+                .at(nanos(time, clock), Stream.of(zones).map(ZoneId::of).toList());
     }
 
     private static long nanos(String time, String zone) {

@@ -88,13 +88,15 @@ class PlacesTest {
 
     @Test
     void onlyOpenBusinessesAreFoundIfThatIsAsked() {
-        // Requests of tests come at midnight on Thursday, 1 January 1970, UTC.
-        put("bar", "48.2", "0", "bar", "hours", "Th 00:00-02:00");
+        // Requests of tests come at midnight on Thursday, 1 January 1970, UTC: 01:00 in France.
+        put("bar", "48.2", "0", "bar", "hours", "Th 01:00-02:00");
+        put("barn", "48.2", "0", "bar", "hours", "Th 01:00-02:00", "time_zone", "UTC");
+        put("bazaar", "48.2", "0", "shop", "hours", "when the sun shines");
         put("bank", "48.2", "0", "bank", "hours", "Mo-Fr 09:00-15:00");
         put("bell", "48.2", "0", "bell");
 
         assertEquals(List.of("bar"), ids(nearby("48.2", "0", "open_now", "true")));
-        assertEquals(List.of("bank", "bar", "bell"), ids(nearby("48.2", "0")));
+        assertEquals(List.of("bank", "bar", "barn", "bazaar", "bell"), ids(nearby("48.2", "0")));
     }
 
     @Test
@@ -138,12 +140,23 @@ class PlacesTest {
         assertTrue(geohash.contains("\"geohash\":\"u2e"), geohash);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"-5.0E-4", "-5e-04", "-.0005", "-0.00050000000000000001041", "-0.0005e 0"})
+    void numbersInAQueryAreReadAsProgramsPrintThem(String longitude) {
+        put("clock", "51.4779", "-0.0005", "sight");
+
+        assertEquals(List.of("clock"), ids(nearby("51.4779", longitude, "radius", "1.0E+0")));
+    }
+
     @Test
     void whatIsWrongIsNamed() {
         assertEquals("invalid-field radius", nearby("1", "1", "radius", "20001"));
         assertEquals("invalid-field cursor", nearby("1", "1", "cursor", "x"));
         assertEquals("invalid-field latitude", nearby("91", "1"));
-        assertEquals("invalid-field hours", put("a", "1", "1", "bar", "hours", "sometimes"));
+        assertEquals("invalid-field latitude", nearby("1e-999999999", "1"));
+        assertEquals("invalid-field latitude", nearby("NaN", "1"));
+        assertEquals("invalid-field hours", put("a", "1", "1", "bar", "hours", 9L));
         assertEquals("invalid-field time_zone", put("a", "1", "1", "bar", "time_zone", "Mars"));
     }
 

@@ -1,0 +1,119 @@
+package io.windlass.features.places;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** Respells hours as people, maps and review sites write them in OpenStreetMap's grammar. */
+final class HoursSpelling {
+    private static final int HOUR = 60;
+    private static final int NOON = 12;
+    private static final int DAY = 24 * HOUR;
+
+    private static final Pattern SPACE = Pattern.compile("[\\u00a0\\u2009\\u202f\\t ]+");
+    private static final Pattern DASH = Pattern.compile("[\\u2013\\u2014]");
+    private static final Pattern NEXT_RULE = Pattern.compile(" ?[;\\r\\n][;\\r\\n ]*");
+    private static final Pattern WHOLE_DAY = Pattern.compile("(?i)(open )?24 hours");
+
+    private static final Pattern WEEKDAY =
+            Pattern.compile(
+                    "(?i)(?<![a-z])(mo(n|nd|nday)?|tu(e|es|esday)?|we(d|dnesday)?"
+                            + "|th(u|ur|urs|ursday)?|fr(i|iday)?|sa(t|turday)?|su(n|nday)?)"
+                            + "(?![a-z])\\.?( ?:)?");
+
+    /** Captures hours, minutes and am/pm. */
+    private static final String TIME = "([0-9]{1,2})(?:[:.]([0-9]{1,2}))?(?: ?([ap])\\.?m\\.?)?";
+
+    /** A range of times, unless the numbers are days of a month, weeks or weekdays of a month. */
+    private static final Pattern TIMES =
+            Pattern.compile("(?i)(?<![0-9:.\\[])" + TIME + " ?- ?" + TIME + "(?![0-9:\\]])");
+
+    private static final Pattern BEFORE_DATES =
+            Pattern.compile("(?i)(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|week)[a-z]*");
+
+    private static final int TO = 3;
+
+    private boolean isUnclear;
+
+    private HoursSpelling() {}
+
+    /** The text for the parser; empty if it can be read in two ways, as {@code 9-5} can. */
+    static Optional<String> of(String text) {
+        String plain = DASH.matcher(SPACE.matcher(text).replaceAll(" ")).replaceAll("-");
+        String rules = NEXT_RULE.matcher(plain).replaceAll(";").strip();
+        int start = rules.startsWith(";") ? 1 : 0;
+        int end = Math.max(start, rules.length() - (rules.endsWith(";") ? 1 : 0));
+        String whole = WHOLE_DAY.matcher(rules.substring(start, end)).replaceAll("00:00-24:00");
+        String days = WEEKDAY.matcher(whole).replaceAll(HoursSpelling::weekday);
+        HoursSpelling spelling = new HoursSpelling();
+        String times = TIMES.matcher(days).replaceAll(range -> spelling.times(range, days));
+        return spelling.isUnclear ? Optional.empty() : Optional.of(times);
+    }
+
+    private static String weekday(MatchResult name) {
+        return name.group().substring(0, 1).toUpperCase(Locale.ROOT)
+                + name.group().substring(1, 2).toLowerCase(Locale.ROOT)
+                + (name.group().endsWith(":") ? " " : "");
+    }
+
+    private String times(MatchResult range, String text) {
+        boolean isBare = range.group().chars().allMatch(c -> c <= '9' && c != ':' && c != '.');
+        if (isBare && isInDates(text, range.start())) {
+            return range.group();
+        }
+        String half = range.group(TO + 3);
+        int to = minutes(range, TO, half);
+        int from = minutes(range, 0, range.group(3));
+        if (range.group(3) == null && half != null && minutes(range, 0, half) < to) {
+            // The start inherits am/pm if that keeps it before the end: 5-9 pm, but not 9-5 pm.
+            from = minutes(range, 0, half);
+        }
+        boolean isOfTwelveHours = half == null && !range.group(TO + 1).startsWith("0");
+        isUnclear |= isOfTwelveHours && to <= from && from < (NOON + 1) * HOUR && to < 10 * HOUR;
+        isUnclear |= from > DAY;
+        return clock(from) + "-" + clock(to <= from ? to + DAY : to);
+    }
+
+    /**
+     * The minutes since midnight.
+     *
+     * @param before the capture group before that of the hours
+     * @param half "a" or "p"; null for 24-hour times
+     */
+    private int minutes(MatchResult range, int before, String half) {
+        int hours = Integer.parseInt(range.group(before + 1));
+        String digits = range.group(before + 2);
+        int minutes = digits == null ? 0 : Integer.parseInt(digits);
+        // 9.5 may be half past nine.
+        isUnclear |= minutes >= HOUR || (minutes > 0 && digits.length() == 1 && isDotted(range));
+        if (half != null) {
+            hours = hours % NOON + ("p".equalsIgnoreCase(half) ? NOON : 0);
+        }
+        return hours * HOUR + minutes;
+    }
+
+    /** Whether a month or {@code week} precedes the position, or a list of their numbers. */
+    private static boolean isInDates(String text, int position) {
+        int end = position;
+        while (end > 0 && "0123456789-/, ".indexOf(text.charAt(end - 1)) >= 0) {
+            end--;
+        }
+        int start = end;
+        while (start > 0 && Character.isLetter(text.charAt(start - 1))) {
+            start--;
+        }
+        String between = text.substring(end, position).strip();
+        return (between.isEmpty() || between.endsWith(","))
+                && BEFORE_DATES.matcher(text).region(start, end).matches();
+    }
+
+    private static boolean isDotted(MatchResult range) {
+        return !range.group().contains(":");
+    }
+
+    private static String clock(int minutes) {
+        int hour = minutes / HOUR;
+        return (hour < 10 ? "0" : "") + hour + (minutes % HOUR < 10 ? ":0" : ":") + minutes % HOUR;
+    }
+}
