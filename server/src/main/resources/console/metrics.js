@@ -78,5 +78,8 @@ byId('ask').addEventListener('submit', (event) => {
   tryToAsk();
 });
 byId('ask').elements.range.addEventListener('change', tryToAsk);
+/* The link of an alert names its query. */
+const linked = new URLSearchParams(location.search).get('expr');
+if (linked) byId('ask').elements.query.value = linked;
 setInterval(tryToAsk, AGAIN_SECONDS * 1000);
 tryToAsk();

@@ -29,7 +29,7 @@ import java.util.Map;
 public final class NodeAlerts implements Samples {
     private final Vertx vertx;
     private final RuleSamples samples;
-    private final QueryRoom queries;
+    private final Metrics metrics;
     private final Outside outside;
     private final ApiForwarder forwarder;
     private final AlertRounds rounds;
@@ -45,7 +45,7 @@ public final class NodeAlerts implements Samples {
             Vertx vertx, Metrics metrics, Entries entries, Outside outside, NotifierSettings ways) {
         this.vertx = vertx;
         this.samples = new RuleSamples(metrics.stores());
-        this.queries = metrics.queries();
+        this.metrics = metrics;
         this.forwarder = metrics.forwarder();
         this.outside = outside;
         this.rounds = new AlertRounds(vertx, entries, outside, this, ways);
@@ -76,6 +76,7 @@ public final class NodeAlerts implements Samples {
 
     /** Registers the meters of alerting. */
     public void register(MeterRegistry registry) {
+        rounds.meters().register(registry);
         rounds.notificationMeters().register(registry);
     }
 
@@ -107,7 +108,12 @@ public final class NodeAlerts implements Samples {
 
     @Override
     public QueryRoom queries() {
-        return queries;
+        return metrics.queries();
+    }
+
+    @Override
+    public boolean isWhole() {
+        return metrics.hasAllSamples();
     }
 
     @Override

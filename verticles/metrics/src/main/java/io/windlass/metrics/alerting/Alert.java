@@ -15,10 +15,12 @@ import java.util.Map;
  * @param rule the key of its group and the name of its rule; empty if another program has sent it
  * @param value the sample that it comes from, as it was when the state last changed
  * @param activeAt when it began, in milliseconds as all times
- * @param firedAt when it fired, 0 before
+ * @param firedAt when it fired, 0 before. One that is pending again keeps the times of its last
+ *     firing, whose end receivers may not know yet
  * @param missingSince when its samples ended although it fires on, 0 if they have not
  * @param endsAt when it ended, or for one of another program will have ended; 0 if that is open
  * @param isAnnounced whether webhooks have been told that it fires, and not yet that it has ended
+ * @param generatorUrl the link that another program has sent; null for none
  */
 record Alert(
         String rule,
@@ -30,7 +32,8 @@ record Alert(
         long firedAt,
         long missingSince,
         long endsAt,
-        boolean isAnnounced) {
+        boolean isAnnounced,
+        String generatorUrl) {
 
     /** States, in the words of Prometheus. */
     enum State {
@@ -44,7 +47,7 @@ record Alert(
     }
 
     private static final int CHARS_MAX = 16_000;
-    private static final int FINGERPRINT_CHARS = 16;
+    private static final int DIGEST_CHARS = 16;
 
     static final String TOO_LONG =
             "the labels and annotations of an alert may have " + CHARS_MAX + " characters";
@@ -55,20 +58,15 @@ record Alert(
 
     /** Names the alert among those of all rules. */
     String key() {
-        return fingerprint(rule + "\n" + set());
+        return digest(rule + "\n" + set());
     }
 
-    /** Names the alert by its labels, for clients. */
-    String fingerprint() {
-        return fingerprint(set().toString());
-    }
-
-    static String fingerprint(String text) {
+    static String digest(String text) {
         try {
             byte[] hash =
                     MessageDigest.getInstance("SHA-256")
                             .digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash).substring(0, FINGERPRINT_CHARS);
+            return HexFormat.of().formatHex(hash).substring(0, DIGEST_CHARS);
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -76,6 +74,10 @@ record Alert(
 
     Labels set() {
         return Labels.of(labels);
+    }
+
+    boolean isOfRule() {
+        return !rule.isEmpty();
     }
 
     boolean firing() {
@@ -93,7 +95,8 @@ record Alert(
                 fired,
                 missing,
                 ends,
-                isAnnounced);
+                isAnnounced,
+                generatorUrl);
     }
 
     /** A copy with the value and annotations of the newest evaluation. */
@@ -108,7 +111,8 @@ record Alert(
                 firedAt,
                 0,
                 endsAt,
-                isAnnounced);
+                isAnnounced,
+                generatorUrl);
     }
 
     /** A copy with {@code isAnnounced} set to {@code isNext}. */
@@ -123,6 +127,7 @@ record Alert(
                 firedAt,
                 missingSince,
                 endsAt,
-                isNext);
+                isNext,
+                generatorUrl);
     }
 }

@@ -15,7 +15,6 @@ import io.windlass.metrics.alerting.notify.NotifierSettings;
 import io.windlass.metrics.promql.QueryException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +30,9 @@ public final class AlertRounds {
     private static final long PAUSE_MILLIS = 1_000;
     private static final long RULE_NANOS_MAX = 10_000_000_000L;
 
+    /** A longer pause between two rounds means that another node has led, or none. */
+    private static final long ABSENCE_MILLIS = 10_000;
+
     private final Vertx vertx;
     private final WorkerExecutor workers;
     private final Entries entries;
@@ -43,6 +45,9 @@ public final class AlertRounds {
     private final Map<Integer, AlertState> boards = new ConcurrentHashMap<>();
     private final Map<Integer, Map<String, Health>> health = new ConcurrentHashMap<>();
     private final Set<Future<Boolean>> running = ConcurrentHashMap.newKeySet();
+    private final Map<Integer, Long> lookedAt = new ConcurrentHashMap<>();
+    private final Map<Integer, TakeOver> takeOvers = new ConcurrentHashMap<>();
+    private final AlertMeters meters = new AlertMeters();
     private volatile boolean isStopped;
 
     /**
@@ -70,6 +75,10 @@ public final class AlertRounds {
 
     Entries entries() {
         return entries;
+    }
+
+    public AlertMeters meters() {
+        return meters;
     }
 
     Samples samples() {
@@ -131,36 +140,44 @@ public final class AlertRounds {
 
     private void failed(int tenant, Throwable trouble) {
         boards.remove(tenant);
+        meters.failedRounds.increment();
         LOG.warn("the alerts of tenant {} could not be evaluated: {}", tenant, trouble.toString());
     }
 
     private void look(int tenant) {
         long now = System.currentTimeMillis();
         AlertState board = board(tenant);
+        if (now - lookedAt.getOrDefault(tenant, 0L) > ABSENCE_MILLIS) {
+            takeOvers.put(tenant, TakeOver.of(board, now));
+        }
+        TakeOver takeOver = takeOvers.get(tenant);
         samples.scrape(tenant, board.scrapes);
-        for (RuleGroup group : board.rules.values()) {
-            evaluate(tenant, board, group, now);
+        if (samples.isWhole() || !takeOver.isRecent(now)) {
+            board.rules.values().forEach(group -> evaluate(tenant, board, group, now));
         }
         markers(tenant).retain(sources(board), now);
-        settle(board, now);
+        settle(board, takeOver, now);
         new Announcements(board, now).run();
-        new Dispatcher(board, now, courier.settings().externalUrl(), entries.isFormat3(tenant))
-                .run();
-        endEscalations(board, now);
-        if (!board.changes().isEmpty()) {
-            Optional<Long> version =
-                    entries.change(tenant, Optional.of(board.version()), board.changes());
-            if (version.isEmpty()) {
-                boards.remove(tenant);
-                // The next round repeats the evaluations that were lost.
-                health.remove(tenant);
-                return;
-            }
-            board.committed(version.get());
+        if (!new Dispatcher(board, now, externalUrl(), entries.isFormat3(tenant)).run()
+                || board.isConfigBroken()) {
+            meters.failedRounds.increment();
         }
-        deliveries.send(tenant, board, now, System.currentTimeMillis());
-        relays.computeIfAbsent(tenant, first -> new AlertmanagerClient(tenant, outside))
-                .run(board, now);
+        endEscalations(board, now);
+        if (RoundCommit.log(entries, tenant, board)) {
+            deliveries.send(tenant, board, now, System.currentTimeMillis());
+            relays.computeIfAbsent(tenant, first -> new AlertmanagerClient(tenant, outside))
+                    .run(board, externalUrl(), now);
+        } else {
+            boards.remove(tenant);
+            // The next round repeats the evaluations that were lost.
+            health.remove(tenant);
+        }
+        lookedAt.put(tenant, System.currentTimeMillis());
+    }
+
+    /** The address of the node in links; may be empty. */
+    String externalUrl() {
+        return courier.settings().externalUrl();
     }
 
     private StaleMarkers markers(int tenant) {
@@ -178,10 +195,13 @@ public final class AlertRounds {
     private AlertState board(int tenant) {
         AlertState known = boards.get(tenant);
         Entries.Snapshot newest = entries.load(tenant);
-        if (known != null && known.version() == newest.version()) {
+        if (known != null && known.isAt(newest.version())) {
             return known;
         }
         AlertState read = new AlertState(newest);
+        if (known != null) {
+            read.keepEvaluations(known);
+        }
         boards.put(tenant, read);
         return read;
     }
@@ -210,30 +230,35 @@ public final class AlertRounds {
                                                         tenant,
                                                         () ->
                                                                 System.nanoTime() - start
-                                                                        > RULE_NANOS_MAX))
+                                                                        > RULE_NANOS_MAX),
+                                takeOvers.get(tenant),
+                                externalUrl())
                         .run(group, group.rules().get(i));
             } catch (QueryException trouble) {
                 error = trouble.getMessage();
+            } catch (RuntimeException trouble) {
+                LOG.warn("a rule of the group {} could not be evaluated", group.key(), trouble);
+                error = "the node failed to evaluate the rule: its log says why";
             }
+            meters.evaluations.increment();
+            meters.failedEvaluations.add(error.isEmpty() ? 0 : 1);
             own.put(key, new Health(now, (System.nanoTime() - start) / 1e9, error));
         }
     }
 
     /** Resolves alerts whose rule was removed or whose sender stopped; drops old silences. */
-    static void settle(AlertState board, long now) {
+    static void settle(AlertState board, TakeOver takeOver, long now) {
         Set<String> sources = sources(board);
-        for (Alert alert : List.copyOf(board.alerts.values())) {
-            boolean isOwn = !alert.rule().isEmpty();
-            boolean isLeft = isOwn ? !sources.contains(alert.rule()) : alert.endsAt() <= now;
-            if (!isLeft) {
-                continue;
-            }
-            if (alert.state() == State.PENDING
-                    || (alert.state() == State.RESOLVED
-                            && now - alert.endsAt() > Evaluation.KEPT_MILLIS)) {
-                board.forget(alert);
-            } else if (alert.firing()) {
-                long end = isOwn ? now : alert.endsAt();
+        for (String key : List.copyOf(board.alerts.keySet())) {
+            Alert alert = board.alerts.get(key);
+            boolean isLeft =
+                    alert.isOfRule()
+                            ? !sources.contains(alert.rule())
+                            : alert.endsAt() <= now && !takeOver.awaitsSender(key, alert, now);
+            if (isLeft && alert.state() == State.PENDING) {
+                board.withdraw(alert);
+            } else if (isLeft && alert.firing()) {
+                long end = alert.isOfRule() ? now : alert.endsAt();
                 board.note(alert.with(State.RESOLVED, alert.firedAt(), 0, end));
             }
         }
@@ -246,26 +271,25 @@ public final class AlertRounds {
 
     /** Drops the due phone calls that nobody needs any more. */
     static void endEscalations(AlertState board, long now) {
-        for (Notification message : List.copyOf(board.messages.values())) {
-            if (message.way() == Notification.Way.PHONE
-                    && message.nextAt() <= now
-                    && isAnswered(board, message, now)) {
-                board.forgetMessage(message.id());
+        List<Notification> calls =
+                board.messages.values().stream()
+                        .filter(one -> one.way() == Notification.Way.PHONE && one.nextAt() <= now)
+                        .toList();
+        if (calls.isEmpty()) {
+            return;
+        }
+        List<SentAlert> alerts = SentAlert.all(board, "");
+        Muting muting = new Muting(board, alerts, now);
+        Set<String> audible =
+                alerts.stream()
+                        .filter(alert -> alert.firing() && !muting.isMuted(alert))
+                        .map(SentAlert::key)
+                        .collect(Collectors.toSet());
+        for (Notification call : calls) {
+            NotifiedGroup notice = board.notices.get(call.group());
+            if (notice == null || notice.firing().stream().noneMatch(audible::contains)) {
+                board.forgetMessage(call.id());
             }
         }
-    }
-
-    /**
-     * Whether nobody needs to be called any more: all alerts of the group have ended or are
-     * silenced.
-     */
-    private static boolean isAnswered(AlertState board, Notification message, long now) {
-        NotifiedGroup notice = board.notices.get(message.group());
-        Muting muting = new Muting(board, now);
-        return notice == null
-                || notice.firing().stream()
-                        .map(board.alerts::get)
-                        .noneMatch(
-                                alert -> alert != null && alert.firing() && !muting.isMuted(alert));
     }
 }

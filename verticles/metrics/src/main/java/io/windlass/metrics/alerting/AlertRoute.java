@@ -2,10 +2,9 @@ package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Selects and groups the alerts of a receiver.
@@ -16,6 +15,7 @@ import java.util.Map;
  * @param groupWaitSeconds before the first message of a group
  * @param groupIntervalSeconds before one about changes of the group
  * @param repeatHours before the same message again
+ * @param resolveAtOnce null for yes if the group interval is the default one
  */
 record AlertRoute(
         Map<String, String> match,
@@ -24,15 +24,19 @@ record AlertRoute(
         List<String> groupBy,
         Integer groupWaitSeconds,
         Integer groupIntervalSeconds,
-        Double repeatHours) {
+        Double repeatHours,
+        Boolean resolveAtOnce) {
 
+    private static final int INTERVAL_SECONDS = 300;
     private static final int SECONDS_MAX = 86_400;
     private static final int HOURS_MAX = 24 * 365;
 
     AlertRoute {
+        matchers = matchers == null ? null : Conditions.inPromql(matchers);
         groupBy = groupBy == null ? List.of("alertname") : List.copyOf(groupBy);
         groupWaitSeconds = groupWaitSeconds == null ? 30 : groupWaitSeconds;
-        groupIntervalSeconds = groupIntervalSeconds == null ? 300 : groupIntervalSeconds;
+        groupIntervalSeconds =
+                groupIntervalSeconds == null ? INTERVAL_SECONDS : groupIntervalSeconds;
         repeatHours = repeatHours == null ? 4 : repeatHours;
     }
 
@@ -50,7 +54,7 @@ record AlertRoute(
                     "group_wait_seconds must be 0 to 86400, group_interval_seconds 1 to 86400,"
                             + " repeat_hours 0.01 to 8760");
         }
-        route.conditions();
+        route.node("");
         return route;
     }
 
@@ -58,25 +62,24 @@ record AlertRoute(
         return value >= least && value <= most;
     }
 
-    List<Matcher> conditions() {
-        return Conditions.of(match, matchers);
-    }
-
-    /** The labels that an alert shares with its group. */
-    Labels group(Alert alert) {
-        Labels labels = alert.set();
-        return groupBy.contains("...") ? labels : labels.keep(groupBy::contains);
-    }
-
-    long waitMillis() {
-        return groupWaitSeconds * 1000L;
-    }
-
-    long intervalMillis() {
-        return groupIntervalSeconds * 1000L;
-    }
-
-    long repeatMillis() {
-        return (long) (repeatHours * 3_600_000);
+    /** This route as a sibling of the root of the tree; it never hides an alert from others. */
+    RouteNode node(String name) {
+        long repeatMillis = (long) (repeatHours * 3_600_000);
+        return new RouteNode(
+                name,
+                Optional.empty(),
+                Conditions.of(match, matchers),
+                new RouteNode.Policy(
+                        receiver,
+                        groupBy,
+                        groupWaitSeconds * 1000L,
+                        Math.min(groupIntervalSeconds * 1000L, repeatMillis),
+                        repeatMillis,
+                        resolveAtOnce == null
+                                ? groupIntervalSeconds == INTERVAL_SECONDS
+                                : resolveAtOnce),
+                RouteNode.Schedule.ALWAYS,
+                true,
+                List.of());
     }
 }

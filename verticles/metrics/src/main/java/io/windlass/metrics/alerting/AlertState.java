@@ -8,12 +8,15 @@ import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.Json;
+import io.windlass.metrics.config.Section;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,8 +30,12 @@ final class AlertState {
 
     final Map<String, RuleGroup> rules = new TreeMap<>();
     final Map<String, Receiver> receivers;
-    final Map<String, AlertRoute> routes;
-    final Map<String, Inhibition> inhibitions;
+    final Optional<AlertmanagerConfig> config;
+
+    /** The flat routes, then the root of the tree. */
+    final List<RouteNode> routes = new ArrayList<>();
+
+    final List<InhibitRule> inhibitions = new ArrayList<>();
     final Map<String, Silence> silences;
     final Map<String, Alert> alerts;
     final Map<String, NotifiedGroup> notices;
@@ -45,26 +52,43 @@ final class AlertState {
     /** Removed entries make room only once their removal is committed. */
     private int removed;
 
-    private long version;
+    private int addedGroups;
+
+    private Snapshot snapshot;
+
+    /** Whether {@link #snapshot} has changes of others that the maps lack. */
+    private boolean isBehind;
 
     AlertState(Snapshot snapshot) {
-        this.version = snapshot.version();
+        this.snapshot = snapshot;
         this.templates = snapshot.of(Kind.TEMPLATE);
         read(
+                        snapshot,
                         StoredRules.groups(snapshot.of(Kind.RULES)),
                         Kind.RULES,
                         (name, text) -> RuleFile.stored(file(name), text))
                 .values()
                 .forEach(group -> rules.put(group.key(), group));
-        Receivers reader = new Receivers(snapshot.of(Kind.TEMPLATE));
-        this.receivers = read(snapshot, Kind.RECEIVER, (name, text) -> reader.parse(text));
-        this.routes = read(snapshot, Kind.ROUTE, (name, text) -> AlertRoute.parse(text));
-        this.inhibitions = read(snapshot, Kind.INHIBITION, (name, text) -> Inhibition.parse(text));
+        this.config = config(snapshot);
+        this.receivers = receivers(snapshot);
+        routes.addAll(
+                read(snapshot, Kind.ROUTE, (name, text) -> AlertRoute.parse(text).node(name))
+                        .values());
+        inhibitions.addAll(
+                read(snapshot, Kind.INHIBITION, (name, text) -> Inhibition.parse(text).rule())
+                        .values());
+        config.ifPresent(
+                file -> {
+                    receivers.putAll(file.receivers());
+                    routes.add(file.root());
+                    inhibitions.addAll(file.inhibitions());
+                });
         this.silences =
                 read(snapshot, Kind.SILENCE, (name, text) -> Json.read(text, Silence.class));
         this.alerts = read(snapshot, Kind.ALERT, (name, text) -> Json.read(text, Alert.class));
         this.notices =
                 read(snapshot, Kind.GROUP, (name, text) -> Json.read(text, NotifiedGroup.class));
+        notices.replaceAll((key, notice) -> notice.joined(snapshot.of(Kind.GROUP)));
         this.messages =
                 read(snapshot, Kind.MESSAGE, (name, text) -> Json.read(text, Notification.class));
         this.scrapes = snapshot.of(Kind.SCRAPE);
@@ -80,36 +104,128 @@ final class AlertState {
      */
     private static <T> Map<String, T> read(
             Snapshot snapshot, Kind kind, BiFunction<String, String, T> reader) {
-        return read(snapshot.of(kind), kind, reader);
+        return read(snapshot, snapshot.of(kind), kind, reader);
     }
 
     private static <T> Map<String, T> read(
-            Map<String, String> texts, Kind kind, BiFunction<String, String, T> reader) {
-        Map<String, T> all = new TreeMap<>();
-        texts.forEach(
-                (name, text) -> {
-                    try {
-                        all.put(name, reader.apply(name, text));
-                    } catch (RuntimeException malformed) {
-                        LOG.debug(
-                                "{} {} cannot be read: {}",
-                                kind.word(),
-                                name,
-                                malformed.toString());
-                    }
+            Snapshot snapshot,
+            Map<String, String> texts,
+            Kind kind,
+            BiFunction<String, String, T> reader) {
+        return snapshot.parsed()
+                .all(
+                        kind.name(),
+                        texts,
+                        (name, text) -> parse(kind, name, () -> reader.apply(name, text)));
+    }
+
+    private static <T> Optional<T> parse(Kind kind, String name, Supplier<T> reader) {
+        try {
+            return Optional.of(reader.get());
+        } catch (RuntimeException malformed) {
+            // The pages of a group are read with it. The text of an exception may quote a secret.
+            if (kind != Kind.GROUP) {
+                LOG.warn("{} {} cannot be read and is left out: put it again", kind.word(), name);
+            }
+            return Optional.empty();
+        }
+    }
+
+    static Receivers reader(Snapshot snapshot) {
+        return new Receivers(snapshot.of(Kind.TEMPLATE));
+    }
+
+    /** Reads entries that depend on the templates, again whenever either changes. */
+    private static <T> Optional<T> withTemplates(Snapshot snapshot, Kind kind, Supplier<T> reader) {
+        Map<String, Object> source =
+                Map.of(kind.word(), List.of(snapshot.of(kind), snapshot.of(Kind.TEMPLATE)));
+        return snapshot
+                .parsed()
+                .all(kind.name(), source, (name, texts) -> parse(kind, "file", reader))
+                .values()
+                .stream()
+                .findAny();
+    }
+
+    private static Map<String, Receiver> receivers(Snapshot snapshot) {
+        Supplier<Map<String, Receiver>> all =
+                () -> {
+                    Receivers reader = reader(snapshot);
+                    Map<String, Receiver> read = new TreeMap<>();
+                    snapshot.of(Kind.RECEIVER)
+                            .forEach(
+                                    (name, text) ->
+                                            parse(Kind.RECEIVER, name, () -> reader.parse(text))
+                                                    .ifPresent(one -> read.put(name, one)));
+                    return read;
+                };
+        return new TreeMap<>(withTemplates(snapshot, Kind.RECEIVER, all).orElse(Map.of()));
+    }
+
+    private static Optional<AlertmanagerConfig> config(Snapshot snapshot) {
+        return ConfigFiles.text(snapshot.of(Kind.CONFIG), AlertmanagerConfig.FILE)
+                .flatMap(
+                        text ->
+                                withTemplates(
+                                        snapshot,
+                                        Kind.CONFIG,
+                                        () ->
+                                                AlertmanagerConfig.read(
+                                                        Section.of(Json.tree(text)),
+                                                        reader(snapshot))));
+    }
+
+    /** Whether the tenant has an {@code alertmanager.yml} that cannot be read. */
+    boolean isConfigBroken() {
+        return config.isEmpty()
+                && ConfigFiles.text(snapshot.of(Kind.CONFIG), AlertmanagerConfig.FILE).isPresent();
+    }
+
+    long resolveMillis() {
+        return config.map(AlertmanagerConfig::resolveMillis)
+                .orElse(AlertmanagerConfig.RESOLVE_MILLIS);
+    }
+
+    Map<String, String> externalLabels() {
+        return Map.of();
+    }
+
+    /** The entries without the uncommitted changes. */
+    Snapshot snapshot() {
+        return snapshot;
+    }
+
+    /** Whether this board shows exactly the entries of {@code version}. */
+    boolean isAt(long version) {
+        return !isBehind && changes.isEmpty() && snapshot.version() == version;
+    }
+
+    /** Takes the values and annotations that {@code before} has only in memory. */
+    void keepEvaluations(AlertState before) {
+        alerts.replaceAll(
+                (key, logged) -> {
+                    Alert known = before.alerts.get(key);
+                    boolean isSame =
+                            known != null
+                                    && logged.isOfRule()
+                                    && known.seen(logged.value(), logged.annotations())
+                                            .equals(logged);
+                    return isSame ? known : logged;
                 });
-        return all;
     }
 
-    long version() {
-        return version;
-    }
-
-    /** Marks the changes as committed at version {@code newest}. */
-    void committed(long newest) {
-        version = newest;
+    /**
+     * Marks the changes as committed.
+     *
+     * @param hasOthers whether {@code newest} also has changes of others
+     */
+    void committed(Snapshot newest, boolean hasOthers) {
+        snapshot = newest;
+        isBehind |= hasOthers;
+        messages.keySet().retainAll(newest.of(Kind.MESSAGE).keySet());
         changes.clear();
         removed = 0;
+        addedGroups = 0;
     }
 
     List<Change> changes() {
@@ -123,9 +239,13 @@ final class AlertState {
 
     /** Whether the log takes a group with its messages. A refusal would fail the whole round. */
     boolean hasRoom(NotifiedGroup notice, List<Notification> fresh) {
-        return fits(notice)
-                && messages.size() + fresh.size() <= ENTRIES_MAX
-                && (notices.containsKey(notice.key()) || notices.size() + removed < ENTRIES_MAX);
+        long pages = notice.entries().keySet().stream().filter(name -> !isStored(name)).count();
+        return messages.size() + fresh.size() <= ENTRIES_MAX
+                && snapshot.of(Kind.GROUP).size() + addedGroups + pages <= ENTRIES_MAX;
+    }
+
+    private boolean isStored(String group) {
+        return snapshot.of(Kind.GROUP).containsKey(group);
     }
 
     static boolean fits(Object entry) {
@@ -144,14 +264,36 @@ final class AlertState {
         change(Kind.ALERT, alert.key(), "");
     }
 
+    /** Drops a pending alert, or makes it the resolved one that it was before. */
+    void withdraw(Alert pending) {
+        if (pending.firedAt() == 0) {
+            forget(pending);
+        } else {
+            note(pending.with(Alert.State.RESOLVED, pending.firedAt(), 0, pending.endsAt()));
+        }
+    }
+
     void note(NotifiedGroup notice) {
+        Map<String, String> entries = notice.entries();
         notices.put(notice.key(), notice);
-        change(Kind.GROUP, notice.key(), Json.write(notice));
+        entries.forEach(
+                (name, text) -> {
+                    addedGroups += isStored(name) ? 0 : 1;
+                    change(Kind.GROUP, name, text);
+                });
+        forgetPages(notice.key(), entries.size() - 1);
     }
 
     void forgetNotice(String key) {
         notices.remove(key);
         change(Kind.GROUP, key, "");
+        forgetPages(key, 0);
+    }
+
+    private void forgetPages(String key, int first) {
+        for (int page = first; isStored(key + "/" + page); page++) {
+            change(Kind.GROUP, key + "/" + page, "");
+        }
     }
 
     void note(Notification message) {

@@ -2,11 +2,12 @@ package io.windlass.metrics.alerting;
 
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.Outside;
+import io.windlass.metrics.alerting.notify.GroupedAlert;
 import io.windlass.metrics.config.Json;
-import io.windlass.metrics.promql.Matcher;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,33 +40,37 @@ final class AlertmanagerClient {
     }
 
     /** Posts the alerts that are due. */
-    void run(AlertState board, long now) {
+    void run(AlertState board, String externalUrl, long now) {
         posted.keySet().retainAll(board.receivers.keySet());
         board.receivers.forEach(
                 (name, receiver) -> {
                     if (receiver.alertmanager() != null) {
-                        post(name, receiver.alertmanager().url(), routed(board, name, now), now);
+                        List<SentAlert> alerts = routed(board, name, externalUrl, now);
+                        post(name, receiver.alertmanager().url(), alerts, now);
                     }
                 });
     }
 
     /** Alerts of other programs stay here: two nodes would keep each other's alive. */
-    private static List<Alert> routed(AlertState board, String receiver, long now) {
-        Muting muting = new Muting(board, now);
-        List<List<Matcher>> routes =
-                board.routes.values().stream()
-                        .filter(route -> route.receiver().equals(receiver))
-                        .map(AlertRoute::conditions)
-                        .toList();
-        return board.alerts.values().stream()
-                .filter(alert -> !alert.rule().isEmpty() && alert.state() != Alert.State.PENDING)
-                .filter(alert -> routes.stream().anyMatch(route -> Conditions.pass(route, alert)))
-                .filter(alert -> !muting.isMuted(alert))
+    private static List<SentAlert> routed(
+            AlertState board, String receiver, String externalUrl, long now) {
+        List<SentAlert> all = SentAlert.all(board, externalUrl);
+        Muting muting = new Muting(board, all, now);
+        Predicate<RouteNode> isOpen =
+                route ->
+                        route.receiver().equals(receiver)
+                                && route.schedule().mutedBy(now).isEmpty();
+        return all.stream()
+                .filter(alert -> alert.alert().isOfRule() && !muting.isMuted(alert))
+                .filter(
+                        alert ->
+                                RouteNode.taking(board.routes, alert.labels()).stream()
+                                        .anyMatch(isOpen))
                 .toList();
     }
 
-    private void post(String receiver, String url, List<Alert> alerts, long now) {
-        List<String> states = alerts.stream().map(alert -> alert.key() + alert.state()).toList();
+    private void post(String receiver, String url, List<SentAlert> alerts, long now) {
+        List<String> states = alerts.stream().map(alert -> alert.key() + alert.firing()).toList();
         Posted last = posted.get(receiver);
         if (last != null
                 && last.url().equals(url)
@@ -77,7 +82,11 @@ final class AlertmanagerClient {
         for (int from = 0; from < alerts.size(); from += ALERTS_PER_POST) {
             int to = Math.min(alerts.size(), from + ALERTS_PER_POST);
             outside.send(
-                    call(tenant, url, alerts.subList(from, to), now),
+                    call(
+                            tenant,
+                            url,
+                            alerts.subList(from, to).stream().map(SentAlert::grouped).toList(),
+                            now),
                     result -> {
                         if (!result.isSuccess()) {
                             LOG.warn("Alertmanager of {} fails: {}", receiver, result.words());
@@ -95,7 +104,7 @@ final class AlertmanagerClient {
     }
 
     /** The request that posts {@code alerts} to the Alertmanager at {@code url}. */
-    static HttpCall call(int tenant, String url, List<Alert> alerts, long now) {
+    static HttpCall call(int tenant, String url, List<GroupedAlert> alerts, long now) {
         return new HttpCall(
                 "POST",
                 url.replaceFirst("/*$", "/api/v2/alerts"),
@@ -104,14 +113,16 @@ final class AlertmanagerClient {
                 tenant);
     }
 
-    private static Map<String, Object> postable(Alert alert, long now) {
+    private static Map<String, Object> postable(GroupedAlert alert, long now) {
         return Map.of(
                 "labels",
                 alert.labels(),
                 "annotations",
                 alert.annotations(),
+                "generatorURL",
+                alert.generatorUrl(),
                 "startsAt",
-                Silence.time(alert.firedAt()),
+                Silence.time(alert.startsAt()),
                 "endsAt",
                 Silence.time(alert.firing() ? now + VALID_MILLIS : alert.endsAt()));
     }

@@ -38,7 +38,7 @@ final class Announcements {
 
     private Notification message(Alert alert) {
         String event = alert.firing() ? "alert.firing" : "alert.resolved";
-        String id = "msg_" + Alert.fingerprint(alert.key() + alert.firedAt() + event);
+        String id = "msg_" + Alert.digest(alert.key() + alert.firedAt() + event);
         Map<String, Object> data = data(alert);
         if (Json.write(data).length() > DATA_CHARS_MAX) {
             data.put("annotations", Map.of());

@@ -15,13 +15,11 @@ import io.windlass.metrics.alerting.notify.Receiver;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
-import io.windlass.metrics.config.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -75,25 +73,13 @@ final class Deliveries {
      * @param now the time of the attempts; slow rules make it much later
      */
     void send(int tenant, AlertState board, long roundAt, long now) {
-        removeOrphans(tenant, board);
+        removeOrphans(board);
         List<Notification> due =
                 due(tenant, board, roundAt).stream().map(one -> one.again(now)).toList();
-        List<Notification> logged = new ArrayList<>();
-        for (int i = 0; i < due.size(); i += Entries.AT_ONCE) {
-            List<Notification> some = due.subList(i, Math.min(due.size(), i + Entries.AT_ONCE));
-            List<Change> changes =
-                    some.stream()
-                            .map(one -> new Change(Kind.MESSAGE, one.id(), Json.write(one)))
-                            .toList();
-            Optional<Long> version = entries.change(tenant, Optional.of(board.version()), changes);
-            if (version.isEmpty()) {
-                break;
-            }
-            some.forEach(message -> board.messages.put(message.id(), message));
-            board.committed(version.get());
-            logged.addAll(some);
+        due.forEach(board::note);
+        if (RoundCommit.log(entries, tenant, board)) {
+            due.forEach(message -> attempt(tenant, board, message, now));
         }
-        logged.forEach(message -> attempt(tenant, board, message, now));
     }
 
     /** The messages to attempt. A storm has an event for each alert, so events come last. */
@@ -141,20 +127,11 @@ final class Deliveries {
     }
 
     /** Removes the parts whose message has been delivered, or was never logged. */
-    private void removeOrphans(int tenant, AlertState board) {
-        List<Change> changes =
-                board.messages.values().stream()
-                        .filter(message -> LongBodies.isOrphan(message, board.messages))
-                        .map(part -> new Change(Kind.MESSAGE, part.id(), ""))
-                        .toList();
-        if (!changes.isEmpty()) {
-            entries.change(tenant, Optional.of(board.version()), changes)
-                    .ifPresent(
-                            version -> {
-                                changes.forEach(change -> board.messages.remove(change.name()));
-                                board.committed(version);
-                            });
-        }
+    private static void removeOrphans(AlertState board) {
+        board.messages.values().stream()
+                .filter(message -> LongBodies.isOrphan(message, board.messages))
+                .toList()
+                .forEach(part -> board.forgetMessage(part.id()));
     }
 
     NotificationMeters meters() {

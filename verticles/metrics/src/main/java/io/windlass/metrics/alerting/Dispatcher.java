@@ -1,173 +1,243 @@
 package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.alerting.Alert.State;
+import io.windlass.metrics.alerting.NotifiedGroup.Timer;
+import io.windlass.metrics.alerting.NotifiedGroup.Told;
 import io.windlass.metrics.alerting.notify.AlertGroup;
-import io.windlass.metrics.alerting.notify.GroupedAlert;
+import io.windlass.metrics.alerting.notify.Integration;
 import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alerting.notify.Receiver;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
-/** Decides which alert groups are due for a notification. */
+/**
+ * Decides which alert groups are due for a notification, by the timing of Alertmanager.
+ *
+ * <p>A group begins with its first firing alert. It is flushed after {@code group_wait} and then
+ * after every {@code group_interval}, and ends with the flush at which none of its alerts fires. A
+ * flush notifies if an alert has begun or ended, or if {@code repeat_interval} has passed. Only a
+ * flush that has something to do is logged, before its time, so a new leader keeps to it.
+ */
 final class Dispatcher {
-
-    /** The most alerts of a group that are tracked; their keys must fit one entry. */
-    private static final int FOLLOWED_MAX = 900;
-
     private final AlertState board;
     private final long now;
-    private final Muting muting;
     private final String externalUrl;
     private final boolean isFormat3;
+    private final List<SentAlert> alerts;
+    private final Muting muting;
+
+    /** The alerts whose end a receiver may still have to learn. */
+    private final Set<String> needed = new HashSet<>();
+
+    private boolean lacksRoom;
 
     /**
-     * A group with its alerts: those that fire, and those that have ended since the last message.
+     * A group with the alerts that a flush would pass on.
+     *
+     * @param firing without muted alerts, as {@code resolved}
+     * @param ended the keys of all alerts that have ended since the last flush
+     * @param isOver whether none fires, not even a muted one
      */
     private record Group(
-            AlertRoute route, NotifiedGroup notice, List<Alert> firing, List<Alert> resolved) {}
+            RouteNode route,
+            NotifiedGroup notice,
+            List<SentAlert> firing,
+            List<SentAlert> resolved,
+            Set<String> ended,
+            boolean isOver) {}
 
     Dispatcher(AlertState board, long now, String externalUrl, boolean isFormat3) {
-        this.externalUrl = externalUrl;
         this.isFormat3 = isFormat3;
         this.board = board;
         this.now = now;
-        this.muting = new Muting(board, now);
+        this.externalUrl = externalUrl;
+        this.alerts = SentAlert.all(board, externalUrl);
+        this.muting = new Muting(board, alerts, now);
     }
 
-    /** Adds the due notifications to the board. */
-    void run() {
-        List<Alert> audible =
-                board.alerts.values().stream()
-                        .filter(alert -> alert.state() != State.PENDING && !muting.isMuted(alert))
-                        .sorted(Comparator.comparingLong(Alert::firedAt).thenComparing(Alert::key))
-                        .toList();
+    /** Adds the due notifications to the board; false if some have to wait for room on the log. */
+    boolean run() {
         Set<String> seen = new HashSet<>();
-        board.routes.forEach(
-                (name, route) -> {
-                    for (Group group : groups(name, route, audible)) {
-                        seen.add(group.notice().key());
-                        if (isDue(group)) {
-                            tell(group);
-                        }
-                    }
-                });
-        for (NotifiedGroup notice : List.copyOf(board.notices.values())) {
-            boolean isOver = notice.firing().stream().noneMatch(board.alerts::containsKey);
-            if (!seen.contains(notice.key()) && isOver) {
-                board.forgetNotice(notice.key());
+        for (RoutedGroup routed : RoutedGroup.all(board, alerts)) {
+            Map<String, String> labels = routed.labels().asMap();
+            String key = NotifiedGroup.key(routed.route().id(), labels);
+            seen.add(key);
+            NotifiedGroup notice = board.notices.get(key);
+            if (notice != null) {
+                advance(routed, notice);
+            } else if (routed.alerts().stream().anyMatch(SentAlert::firing)) {
+                advance(routed, NotifiedGroup.begun(routed.route().id(), labels, now));
             }
+        }
+        for (String key : List.copyOf(board.notices.keySet())) {
+            // A group whose route is gone stays while its alerts do, in case the route comes back.
+            if (!seen.contains(key)
+                    && board.notices.get(key).firing().stream()
+                            .noneMatch(board.alerts::containsKey)) {
+                board.forgetNotice(key);
+            }
+        }
+        for (String key : List.copyOf(board.alerts.keySet())) {
+            Alert alert = board.alerts.get(key);
+            if (alert.state() == State.RESOLVED
+                    && now - alert.endsAt() > Evaluation.KEPT_MILLIS
+                    && !needed.contains(key)) {
+                board.forget(alert);
+            }
+        }
+        return !lacksRoom;
+    }
+
+    private void advance(RoutedGroup routed, NotifiedGroup notice) {
+        Timer timer = notice.timer();
+        long next = timer.isWaiting() ? firstFlush(routed) : nextFlush(routed.route(), timer);
+        long due = timer.dueAt() == 0 ? next : Math.min(timer.dueAt(), next);
+        Group group = group(routed, notice, Math.max(now, due));
+        needed.addAll(group.ended());
+        if (due <= now && (timer.dueAt() != 0 || hasWork(group, now))) {
+            flush(group, false);
+        } else if (group.isOver()
+                && routed.route().policy().resolvesAtOnce()
+                && !timer.hasEnded()
+                && !timer.isWaiting()) {
+            flush(group, true);
+        } else if (due > now && due != timer.dueAt() && hasWork(group, due)) {
+            keep(notice.dueAt(due), List.of());
         }
     }
 
-    private List<Group> groups(String name, AlertRoute route, List<Alert> audible) {
-        List<Matcher> conditions = route.conditions();
-        Map<Labels, Group> groups = new LinkedHashMap<>();
-        for (Alert alert : audible) {
-            if (!Conditions.pass(conditions, alert)) {
-                continue;
-            }
-            Group group =
-                    groups.computeIfAbsent(
-                            route.group(alert), labels -> empty(name, route, labels.asMap()));
+    /** An alert that is older than {@code group_wait} when it arrives has waited enough. */
+    private static long firstFlush(RoutedGroup routed) {
+        long wait = routed.route().policy().waitMillis();
+        long first = Long.MAX_VALUE;
+        for (SentAlert alert : routed.alerts()) {
+            long arrivedAt = alert.alert().firedAt();
             if (alert.firing()) {
-                group.firing().add(alert);
-            } else if (group.notice().firing().contains(alert.key())) {
-                group.resolved().add(alert);
+                first =
+                        Math.min(
+                                first,
+                                arrivedAt + (alert.startsAt() + wait < arrivedAt ? 0 : wait));
             }
         }
-        return List.copyOf(groups.values());
+        return first;
     }
 
-    private Group empty(String name, AlertRoute route, Map<String, String> labels) {
-        NotifiedGroup notice = board.notices.get(NotifiedGroup.key(name, labels));
-        return new Group(
-                route,
-                notice == null ? new NotifiedGroup(name, labels, List.of(), 0, 0) : notice,
-                new ArrayList<>(),
-                new ArrayList<>());
+    private long nextFlush(RouteNode route, Timer timer) {
+        long interval = route.policy().intervalMillis();
+        long intervals = Math.max(1, (now - timer.flushedAt() + interval - 1) / interval);
+        return timer.flushedAt() + intervals * interval;
     }
 
-    private boolean isDue(Group group) {
-        NotifiedGroup notice = group.notice();
-        AlertRoute route = group.route();
-        boolean isNew = notice.firing().isEmpty();
-        if (isNew) {
-            return !group.firing().isEmpty()
-                    && now - group.firing().get(0).firedAt() >= route.waitMillis();
-        }
+    private Group group(RoutedGroup routed, NotifiedGroup notice, long at) {
+        boolean isInTime = routed.route().schedule().mutedBy(at).isEmpty();
         Set<String> told = new HashSet<>(notice.firing());
-        boolean hasChanged =
-                !group.resolved().isEmpty()
-                        || group.firing().stream()
-                                .limit(FOLLOWED_MAX)
-                                .anyMatch(alert -> !told.contains(alert.key()));
-        long since = now - notice.lastAt();
-        boolean isOver = group.firing().isEmpty() && !group.resolved().isEmpty();
-        return (hasChanged && (isOver || since >= route.intervalMillis()))
-                || (!group.firing().isEmpty() && since >= route.repeatMillis());
+        List<SentAlert> firing = new ArrayList<>();
+        List<SentAlert> resolved = new ArrayList<>();
+        Set<String> ended = new HashSet<>();
+        for (SentAlert alert : routed.alerts()) {
+            if (!alert.firing()) {
+                if (!told.contains(alert.key())
+                        && alert.alert().endsAt() <= notice.timer().flushedAt()) {
+                    continue;
+                }
+                ended.add(alert.key());
+            }
+            if (isInTime && !muting.isMuted(alert)) {
+                (alert.firing() ? firing : resolved).add(alert);
+            }
+        }
+        boolean isOver = routed.alerts().stream().noneMatch(SentAlert::firing);
+        return new Group(routed.route(), notice, firing, resolved, ended, isOver);
     }
 
-    private void tell(Group group) {
-        NotifiedGroup before = group.notice();
-        Receiver receiver = board.receivers.get(group.route().receiver());
-        NotifiedGroup after =
-                new NotifiedGroup(
-                        before.route(),
-                        before.labels(),
-                        group.firing().stream().limit(FOLLOWED_MAX).map(Alert::key).toList(),
-                        now,
-                        before.count() + 1);
-        AlertGroup news = news(group, after);
-        List<Notification> messages = new ArrayList<>();
-        if (receiver != null) {
-            receiver.integrations().forEach(one -> messages.addAll(one.notifications(news)));
+    private boolean hasWork(Group group, long at) {
+        return group.notice().timer().isWaiting()
+                || group.isOver()
+                || !group.ended().isEmpty()
+                || hasNews(group, true, at)
+                || (!integrations(group, false).isEmpty() && hasNews(group, false, at));
+    }
+
+    /** Whether a flush notifies the integrations with or without {@code send_resolved}. */
+    private static boolean hasNews(Group group, boolean sendsResolved, long at) {
+        Told told = group.notice().told(sendsResolved);
+        if (group.firing().isEmpty()) {
+            return !group.resolved().isEmpty() && !told.firing().isEmpty();
         }
-        if (!board.hasRoom(after, messages)) {
-            return;
+        return !new HashSet<>(told.firing()).containsAll(keys(group.firing()))
+                || (sendsResolved && !group.resolved().isEmpty())
+                || at - told.at() >= group.route().policy().repeatMillis();
+    }
+
+    private static List<String> keys(List<SentAlert> alerts) {
+        return alerts.stream().map(SentAlert::key).toList();
+    }
+
+    private List<Integration> integrations(Group group, boolean sendsResolved) {
+        Receiver receiver = board.receivers.get(group.route().receiver());
+        return receiver == null
+                ? List.of()
+                : receiver.integrations().stream()
+                        .filter(one -> one.sendsResolved() == sendsResolved)
+                        .toList();
+    }
+
+    private void flush(Group group, boolean isEarly) {
+        NotifiedGroup before = group.notice();
+        List<Notification> messages = new ArrayList<>();
+        Told told = tell(group, true, messages);
+        Told others = integrations(group, false).isEmpty() ? null : tell(group, false, messages);
+        // The end of a muted alert is not sent. If it fires again, that is news.
+        List<String> left =
+                told.firing().stream().filter(key -> !group.ended().contains(key)).toList();
+        NotifiedGroup after =
+                before.flushed(new Told(left, told.at()), others, !messages.isEmpty(), now);
+        if (isEarly) {
+            keep(after.lingeringUntil(now + group.route().policy().intervalMillis()), messages);
+        } else if (keep(after, messages) && group.isOver()) {
+            board.forgetNotice(after.key());
+        }
+    }
+
+    /** Adds the notifications for one class of integrations, and returns what they then know. */
+    private Told tell(Group group, boolean sendsResolved, List<Notification> messages) {
+        if (!hasNews(group, sendsResolved, now)) {
+            return group.notice().told(sendsResolved);
+        }
+        List<SentAlert> all = new ArrayList<>(group.firing());
+        all.addAll(sendsResolved ? group.resolved() : List.of());
+        if (!all.isEmpty()) {
+            // The ids do not depend on the time: a round that was logged in part is planned again.
+            long firedAt = all.stream().mapToLong(one -> one.alert().firedAt()).min().orElseThrow();
+            AlertGroup news =
+                    new AlertGroup(
+                            group.route().receiver(),
+                            group.notice().key(),
+                            group.route().groupKey(group.notice()),
+                            group.notice().labels(),
+                            all.stream().map(SentAlert::grouped).toList(),
+                            firedAt + "/" + group.notice().count(),
+                            externalUrl,
+                            now,
+                            isFormat3);
+            integrations(group, sendsResolved)
+                    .forEach(one -> messages.addAll(one.notifications(news)));
+        }
+        return new Told(keys(group.firing()), now);
+    }
+
+    /** Logs a group after its notifications, unless the log has no room for them. */
+    private boolean keep(NotifiedGroup notice, List<Notification> messages) {
+        if (!board.hasRoom(notice, messages)) {
+            lacksRoom = true;
+            needed.addAll(notice.firing());
+            return false;
         }
         messages.forEach(board::note);
-        board.note(after);
-        group.resolved().forEach(this::told);
-    }
-
-    private AlertGroup news(Group group, NotifiedGroup notice) {
-        List<Alert> all =
-                Stream.concat(group.firing().stream(), group.resolved().stream()).toList();
-        return new AlertGroup(
-                group.route().receiver(),
-                notice.key(),
-                notice.route() + ":" + notice.key(),
-                notice.labels(),
-                all.stream().map(Dispatcher::grouped).toList(),
-                all.get(0).firedAt() + "/" + notice.count(),
-                externalUrl,
-                now,
-                isFormat3);
-    }
-
-    private static GroupedAlert grouped(Alert alert) {
-        return new GroupedAlert(
-                alert.labels(),
-                alert.annotations(),
-                alert.firing(),
-                alert.activeAt(),
-                alert.endsAt(),
-                "",
-                alert.value());
-    }
-
-    /** An alert that has ended stays for other routes; it is forgotten when its time is over. */
-    private void told(Alert alert) {
-        if (now - alert.endsAt() > Evaluation.KEPT_MILLIS) {
-            board.forget(alert);
-        }
+        board.note(notice);
+        return true;
     }
 }

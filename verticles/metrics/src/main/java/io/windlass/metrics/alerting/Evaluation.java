@@ -11,10 +11,16 @@ import io.windlass.metrics.promql.QueryResult;
 import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.SampleSource;
 import io.windlass.metrics.promql.Series;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Evaluates rules at one time: which alerts begin, fire and end. */
@@ -26,14 +32,21 @@ final class Evaluation {
     /** The memory of a result's series while it becomes a sample or an alert. */
     private static final int RESULT_BYTES = 256;
 
+    private static final int SHORTENED_CHARS_MIN = 20;
+
     private static final String SAME_LABELS =
             "vector contains metrics with the same labelset after applying ";
 
-    private final Engine engine;
+    private final SampleSource source;
     private final SampleSink sink;
     private final AlertState board;
     private final long now;
     private final Supplier<SampleBudget> budgets;
+    private final TakeOver takeOver;
+    private final String externalUrl;
+
+    /** The reasons why series of the current result were left out or changed. */
+    private final List<String> faults = new ArrayList<>();
 
     /**
      * An evaluation.
@@ -45,8 +58,12 @@ final class Evaluation {
             SampleSink sink,
             AlertState board,
             long now,
-            Supplier<SampleBudget> budgets) {
-        this.engine = new Engine(source);
+            Supplier<SampleBudget> budgets,
+            TakeOver takeOver,
+            String externalUrl) {
+        this.source = source;
+        this.takeOver = takeOver;
+        this.externalUrl = externalUrl;
         this.sink = sink;
         this.board = board;
         this.now = now;
@@ -56,11 +73,16 @@ final class Evaluation {
     /**
      * Evaluates one rule.
      *
-     * @throws QueryException if its expression has no result; its alerts stay as they are
+     * @throws QueryException if its expression has no result, and its alerts stay as they are; or
+     *     if some series of the result are unfit, after the others have been taken
      */
     void run(RuleGroup group, Rule rule) {
+        faults.clear();
         try (SampleBudget budget = budgets.get()) {
-            run(group, rule, ask(rule.expr(), now - group.offsetMillis(), budget));
+            run(group, rule, ask(source, rule.expr(), now - group.offsetMillis(), budget));
+        }
+        if (!faults.isEmpty()) {
+            throw QueryException.execution(faults.get(0));
         }
     }
 
@@ -82,15 +104,15 @@ final class Evaluation {
 
     private List<Series> ask(String query, long at) {
         try (SampleBudget budget = budgets.get()) {
-            return ask(query, at, budget);
+            return ask(source, query, at, budget);
         }
     }
 
-    private List<Series> ask(String query, long at, SampleBudget budget) {
+    private List<Series> ask(SampleSource from, String query, long at, SampleBudget budget) {
         QueryResult answer =
                 budget.run(
                         () -> {
-                            QueryResult result = engine.instant(query, at, budget);
+                            QueryResult result = new Engine(from).instant(query, at, budget);
                             budget.takeBytes((long) RESULT_BYTES * result.series().size());
                             return result;
                         });
@@ -102,18 +124,22 @@ final class Evaluation {
 
     private void record(RuleGroup group, Rule rule, List<Series> samples) {
         Map<Labels, Double> recorded = new HashMap<>();
+        Set<Labels> ambiguous = new HashSet<>();
         for (Series series : samples) {
             if (series.histogram(0).isPresent()) {
-                throw QueryException.execution("a rule records numbers, not native histograms");
+                faults.add("a rule records numbers, not native histograms");
+                continue;
             }
             Map<String, String> labels = series.labels().asMap();
             labels.put(Labels.METRIC, rule.record());
             labels.putAll(group.labels());
             labels.putAll(rule.labels());
             if (recorded.put(Labels.of(labels), series.value(0)) != null) {
-                throw QueryException.execution(SAME_LABELS + "rule labels");
+                faults.add(SAME_LABELS + "rule labels");
+                ambiguous.add(Labels.of(labels));
             }
         }
+        recorded.keySet().removeAll(ambiguous);
         sink.add(now - group.offsetMillis(), recorded);
     }
 
@@ -122,23 +148,66 @@ final class Evaluation {
         Map<String, Alert> found = new HashMap<>();
         checkRoom(samples.size(), AlertState.ENTRIES_MAX);
         for (Series series : samples) {
-            Alert alert = begun(group, rule, series);
-            if (alert.isTooLong()) {
-                throw QueryException.execution(Alert.TOO_LONG);
-            }
-            if (found.put(alert.key(), alert) != null) {
-                throw QueryException.execution(SAME_LABELS + "alert labels");
+            Alert alert = shortened(begun(group, rule, series));
+            if (!alert.isTooLong() && found.putIfAbsent(alert.key(), alert) != null) {
+                faults.add(SAME_LABELS + "alert labels");
             }
         }
         long fresh = found.keySet().stream().filter(key -> !board.alerts.containsKey(key)).count();
         checkRoom(fresh, board.alertRoom());
-        for (Alert alert : List.copyOf(board.alerts.values())) {
-            if (alert.rule().equals(source) && !found.containsKey(alert.key())) {
-                missing(rule, alert);
-            }
-        }
+        List<Alert> missing = new ArrayList<>();
+        board.alerts.forEach(
+                (key, alert) -> {
+                    if (alert.rule().equals(source)
+                            && alert.state() != State.RESOLVED
+                            && !found.containsKey(key)) {
+                        missing.add(alert);
+                    }
+                });
+        withoutGaps(group, rule, missing).forEach(alert -> missing(rule, alert));
         found.values().forEach(alert -> seen(rule, alert));
         show(source);
+    }
+
+    /** Halves the longest annotation of an alert until it fits, or only its labels are left. */
+    private Alert shortened(Alert whole) {
+        Alert alert = whole;
+        while (alert.isTooLong() && !alert.annotations().isEmpty()) {
+            Map<String, String> texts = new TreeMap<>(alert.annotations());
+            String longest =
+                    Collections.max(
+                            texts.keySet(), Comparator.comparing(name -> texts.get(name).length()));
+            String text = texts.remove(longest);
+            if (text.length() > SHORTENED_CHARS_MIN) {
+                int end = text.offsetByCodePoints(0, text.codePointCount(0, text.length()) / 2);
+                texts.put(longest, text.substring(0, end) + "...");
+            }
+            alert = alert.seen(alert.value(), texts);
+        }
+        if (whole.isTooLong()) {
+            faults.add(Alert.TOO_LONG);
+        }
+        return alert;
+    }
+
+    /** Leaves out the alerts that may be missing only because a take-over left a gap in samples. */
+    private List<Alert> withoutGaps(RuleGroup group, Rule rule, List<Alert> missing) {
+        Predicate<Alert> isOlder = alert -> alert.activeAt() < takeOver.at();
+        if (!takeOver.isRecent(now - group.offsetMillis()) || missing.stream().noneMatch(isOlder)) {
+            return missing;
+        }
+        Set<String> names = new HashSet<>();
+        missing.forEach(alert -> names.addAll(alert.labels().keySet()));
+        names.removeAll(rule.labels().keySet());
+        names.removeAll(group.labels().keySet());
+        names.remove("alertname");
+        WarmUp watched = new WarmUp(source, takeOver.at(), rule.expr(), names);
+        try (SampleBudget budget = budgets.get()) {
+            ask(watched, rule.expr(), now - group.offsetMillis(), budget);
+        }
+        return missing.stream()
+                .filter(alert -> !isOlder.test(alert) || watched.hasSamplesOf(alert.set()))
+                .toList();
     }
 
     private static void checkRoom(long alerts, int room) {
@@ -171,7 +240,12 @@ final class Evaluation {
         Map<String, String> own = series.labels().withoutMetric().asMap();
         TemplateScope scope =
                 new TemplateScope(
-                        series.labels().asMap(), series.value(0), now, query -> ask(query, now));
+                        series.labels().asMap(),
+                        series.value(0),
+                        now,
+                        query -> ask(query, now),
+                        board.externalLabels(),
+                        externalUrl);
         Map<String, String> labels = new TreeMap<>(own);
         group.labels().forEach((name, text) -> labels.put(name, Template.expand(text, scope)));
         rule.labels().forEach((name, text) -> labels.put(name, Template.expand(text, scope)));
@@ -191,7 +265,8 @@ final class Evaluation {
                 0,
                 0,
                 0,
-                false);
+                false,
+                null);
     }
 
     /** Logs a change of state; updates an unchanged alert in memory only. */
@@ -201,6 +276,10 @@ final class Evaluation {
         Alert current = goesOn ? before.seen(alert.value(), alert.annotations()) : alert;
         if (!current.firing() && now - current.activeAt() >= rule.forMillis()) {
             board.note(current.with(State.FIRING, now, 0, 0));
+        } else if (before != null && !goesOn) {
+            board.note(
+                    current.with(State.PENDING, before.firedAt(), 0, before.endsAt())
+                            .announced(before.isAnnounced()));
         } else if (goesOn && before.missingSince() == 0) {
             board.alerts.put(current.key(), current);
         } else {
@@ -210,11 +289,7 @@ final class Evaluation {
 
     private void missing(Rule rule, Alert alert) {
         if (alert.state() == State.PENDING) {
-            board.forget(alert);
-        } else if (alert.state() == State.RESOLVED) {
-            if (now - alert.endsAt() > KEPT_MILLIS) {
-                board.forget(alert);
-            }
+            board.withdraw(alert);
         } else if (alert.missingSince() == 0 && rule.keepMillis() > 0) {
             board.note(alert.with(State.FIRING, alert.firedAt(), now, 0));
         } else if (now - alert.missingSince() >= rule.keepMillis()) {

@@ -2,8 +2,6 @@ package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
 import java.util.List;
 import java.util.Map;
 
@@ -21,24 +19,24 @@ record Inhibition(
         List<String> targetMatchers,
         List<String> equal) {
 
+    Inhibition {
+        sourceMatchers = sourceMatchers == null ? null : Conditions.inPromql(sourceMatchers);
+        targetMatchers = targetMatchers == null ? null : Conditions.inPromql(targetMatchers);
+    }
+
     static Inhibition parse(String text) {
         Inhibition inhibition = Json.read(text, Inhibition.class);
-        if (inhibition.sources().isEmpty() || inhibition.targets().isEmpty()) {
+        InhibitRule rule = inhibition.rule();
+        if (rule.sources().isEmpty() || rule.targets().isEmpty()) {
             throw AlertingException.invalid("an inhibition needs source and target");
         }
         return inhibition;
     }
 
-    List<Matcher> sources() {
-        return Conditions.of(source, sourceMatchers);
-    }
-
-    List<Matcher> targets() {
-        return Conditions.of(target, targetMatchers);
-    }
-
-    /** The labels in which a source and its targets must agree. */
-    Labels shared(Alert alert) {
-        return alert.set().keep(name -> equal != null && equal.contains(name));
+    InhibitRule rule() {
+        return new InhibitRule(
+                Conditions.of(source, sourceMatchers),
+                Conditions.of(target, targetMatchers),
+                equal == null ? List.of() : equal);
     }
 }

@@ -2,74 +2,77 @@ package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matcher;
+import io.windlass.metrics.promql.Matchers;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Finds the silences and inhibitions that apply to alerts. */
 final class Muting {
 
     private record Active(String id, List<Matcher> conditions) {}
 
-    private record Quiet(
-            Inhibition inhibition,
-            List<Matcher> targets,
-            List<Matcher> sources,
-            Map<Labels, Alert> firing) {}
+    /**
+     * The firing sources of a rule, by the labels that they share with their targets.
+     *
+     * @param pure those that are not also targets of the rule
+     */
+    private record Sources(
+            InhibitRule rule, Map<Labels, SentAlert> all, Map<Labels, SentAlert> pure) {
+
+        /** Alerts on both sides of a rule do not inhibit themselves or each other. */
+        SentAlert of(Labels target) {
+            if (all.isEmpty() || !Matchers.match(rule.targets(), target)) {
+                return null;
+            }
+            return (Matchers.match(rule.sources(), target) ? pure : all).get(rule.shared(target));
+        }
+    }
 
     private final List<Active> silences = new ArrayList<>();
-    private final List<Quiet> inhibitions = new ArrayList<>();
+    private final List<Sources> inhibitions = new ArrayList<>();
 
-    Muting(AlertState board, long now) {
-        board.silences
-                .values()
-                .forEach(
-                        silence -> {
-                            if (silence.state(now).equals("active")) {
-                                silences.add(new Active(silence.id(), silence.conditions()));
-                            }
-                        });
-        for (Inhibition inhibition : board.inhibitions.values()) {
-            List<Matcher> conditions = inhibition.sources();
-            Map<Labels, Alert> firing = new HashMap<>();
-            board.alerts.values().stream()
-                    .filter(alert -> alert.firing() && Conditions.pass(conditions, alert))
-                    .forEach(alert -> firing.putIfAbsent(inhibition.shared(alert), alert));
-            if (!firing.isEmpty()) {
-                inhibitions.add(new Quiet(inhibition, inhibition.targets(), conditions, firing));
+    Muting(AlertState board, Collection<SentAlert> alerts, long now) {
+        for (Silence silence : board.silences.values()) {
+            if (silence.state(now).equals("active")) {
+                silences.add(new Active(silence.id(), silence.conditions()));
             }
+        }
+        for (InhibitRule rule : board.inhibitions) {
+            Sources sources = new Sources(rule, new HashMap<>(), new HashMap<>());
+            for (SentAlert alert : alerts) {
+                if (alert.firing() && Matchers.match(rule.sources(), alert.labels())) {
+                    Labels shared = rule.shared(alert.labels());
+                    sources.all().putIfAbsent(shared, alert);
+                    if (!Matchers.match(rule.targets(), alert.labels())) {
+                        sources.pure().putIfAbsent(shared, alert);
+                    }
+                }
+            }
+            inhibitions.add(sources);
         }
     }
 
     /** The silences that cover an alert. */
-    List<String> silencedBy(Alert alert) {
+    List<String> silencedBy(SentAlert alert) {
         return silences.stream()
-                .filter(silence -> Conditions.pass(silence.conditions(), alert))
+                .filter(silence -> Matchers.match(silence.conditions(), alert.labels()))
                 .map(Active::id)
                 .toList();
     }
 
-    /**
-     * The fingerprints of the alerts that inhibit {@code alert}. A source is never inhibited by its
-     * own rule.
-     */
-    List<String> inhibitedBy(Alert alert) {
-        List<String> found = new ArrayList<>();
-        for (Quiet quiet : inhibitions) {
-            boolean isSource = alert.firing() && Conditions.pass(quiet.sources(), alert);
-            if (isSource || !Conditions.pass(quiet.targets(), alert)) {
-                continue;
-            }
-            Alert source = quiet.firing().get(quiet.inhibition().shared(alert));
-            if (source != null) {
-                found.add(source.fingerprint());
-            }
-        }
-        return found;
+    /** The alerts that inhibit {@code alert}, one for each rule. */
+    List<SentAlert> inhibitedBy(SentAlert alert) {
+        return inhibitions.stream()
+                .map(sources -> sources.of(alert.labels()))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
-    boolean isMuted(Alert alert) {
+    boolean isMuted(SentAlert alert) {
         return !silencedBy(alert).isEmpty() || !inhibitedBy(alert).isEmpty();
     }
 }

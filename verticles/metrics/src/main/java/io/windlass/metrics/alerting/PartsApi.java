@@ -107,6 +107,22 @@ public final class PartsApi {
         return all(query, Kind.INHIBITION, "inhibitions");
     }
 
+    public AlertResponse route(AlertRequest query) {
+        return one(query, Kind.ROUTE);
+    }
+
+    public AlertResponse inhibition(AlertRequest query) {
+        return one(query, Kind.INHIBITION);
+    }
+
+    private AlertResponse one(AlertRequest query, Kind kind) {
+        String text = of(query, kind).get(query.name());
+        if (text == null) {
+            throw AlertingException.unknown("there is no " + kind.word() + " " + query.name());
+        }
+        return shown(query.name(), text);
+    }
+
     private AlertResponse all(AlertRequest query, Kind kind, String member) {
         List<JsonNode> parts = new ArrayList<>();
         of(query, kind).forEach((name, text) -> parts.add(withName(name, text)));

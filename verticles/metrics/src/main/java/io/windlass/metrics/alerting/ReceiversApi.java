@@ -48,6 +48,13 @@ public final class ReceiversApi {
     public AlertResponse put(AlertRequest query) {
         ObjectNode body = PartsApi.body(query);
         List<String> warnings = check(query, body);
+        if (new AlertState(entries.load(query.tenant()))
+                .config
+                .filter(file -> file.receivers().containsKey(query.name()))
+                .isPresent()) {
+            throw AlertingException.invalid(
+                    "the alertmanager.yml has a receiver of this name: choose another one");
+        }
         String text = Receivers.stored(body);
         PartsApi.checkSize(text);
         Change change = new Change(Kind.RECEIVER, query.name(), text);
@@ -142,20 +149,7 @@ public final class ReceiversApi {
 
     private CompletableFuture<Trial> handOver(int tenant, String url, AlertGroup group) {
         long now = group.now();
-        Map<String, String> annotations = group.alerts().get(0).annotations();
-        Alert alert =
-                new Alert(
-                        "",
-                        group.labels(),
-                        annotations,
-                        "1",
-                        Alert.State.FIRING,
-                        now,
-                        now,
-                        0,
-                        now,
-                        false);
-        var call = AlertmanagerClient.call(tenant, url, List.of(alert), now);
+        var call = AlertmanagerClient.call(tenant, url, group.alerts(), now);
         return trial(
                 "alertmanager",
                 url,

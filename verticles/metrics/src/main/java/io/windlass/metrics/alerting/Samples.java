@@ -10,6 +10,11 @@ public interface Samples {
     /** The samples of a tenant; none if it has no store. */
     SampleSource of(int tenant);
 
+    /** Whether this node has the samples of all nodes; it may still be fetching them. */
+    default boolean isWhole() {
+        return true;
+    }
+
     /** The memory and the processors of queries. */
     QueryRoom queries();
 

@@ -7,6 +7,7 @@ import io.windlass.metrics.alerting.AlertManagerApi;
 import io.windlass.metrics.alerting.AlertRequest;
 import io.windlass.metrics.alerting.AlertResponse;
 import io.windlass.metrics.alerting.AlertRounds;
+import io.windlass.metrics.alerting.AlertmanagerConfigApi;
 import io.windlass.metrics.alerting.PartsApi;
 import io.windlass.metrics.alerting.ReceiversApi;
 import io.windlass.metrics.alerting.RulesApi;
@@ -20,6 +21,10 @@ public final class AlertHandlers {
     private static final String RULES = "/api/v1/rules";
 
     private static final int BODY_BYTES = 1 << 20;
+
+    /** Prometheus posts a few alerts at a time; other senders post all of a storm at once. */
+    private static final int ALERTS_BYTES = 4 << 20;
+
     private static final int OK = 200;
 
     private final ApiHandler.Shared shared;
@@ -46,6 +51,7 @@ public final class AlertHandlers {
                 Scope.READ,
                 rules::rules);
         add("GET /api/v1/alerts", "Lists alerts, as Prometheus does", Scope.READ, rules::alerts);
+        config(new AlertmanagerConfigApi(rounds));
         foreign(new AlertManagerApi(rounds, version));
     }
 
@@ -66,10 +72,12 @@ public final class AlertHandlers {
                 rules::backtest);
         String route = "/v1/routes/{name}";
         add("GET /v1/routes", "Lists the routes", Scope.READ, parts::routes);
+        add("GET " + route, "Reads a route", Scope.READ, parts::route);
         add("PUT " + route, "Creates or replaces a route", Scope.OPERATE, parts::putRoute);
         add("DELETE " + route, "Deletes a route", Scope.OPERATE, parts::removeRoute);
         String inhibition = "/v1/inhibitions/{name}";
         add("GET /v1/inhibitions", "Lists the inhibition rules", Scope.READ, parts::inhibitions);
+        add("GET " + inhibition, "Reads an inhibition rule", Scope.READ, parts::inhibition);
         add(
                 "PUT " + inhibition,
                 "Creates or replaces an inhibition rule",
@@ -107,8 +115,21 @@ public final class AlertHandlers {
         add("DELETE " + file, "Deletes a template file", Scope.OPERATE, parts::removeTemplate);
     }
 
-    private void foreign(AlertManagerApi manager) {
+    private void config(AlertmanagerConfigApi config) {
+        String file = " /v1/alertmanager-config";
+        add(
+                "GET" + file,
+                "Reads the alertmanager.yml, without secrets",
+                Scope.OPERATE,
+                config::get);
+        add(
+                path("PUT" + file, "Replaces the alertmanager.yml").may("dry_run"),
+                Scope.OPERATE,
+                config::put);
+        add("DELETE" + file, "Deletes the alertmanager.yml", Scope.OPERATE, config::remove);
+    }
 
+    private void foreign(AlertManagerApi manager) {
         String silence = "/api/v2/silence/{name}";
         add("GET /api/v2/status", "Reads the version", Scope.READ, manager::status);
         add(
@@ -128,7 +149,7 @@ public final class AlertHandlers {
                 manager::post);
         add(
                 path("GET /api/v2/alerts/groups", "Lists the alert groups")
-                        .may("filter", "active", "silenced", "inhibited"),
+                        .may("filter", "active", "silenced", "inhibited", "muted", "receiver"),
                 Scope.READ,
                 manager::groups);
         add(
@@ -167,8 +188,9 @@ public final class AlertHandlers {
                         ? forwarder.byHolder("backtest", shared.workers(), here)
                         : here;
         ApiHandler.Call led = path.path().equals(RULES) ? forwarder.byLeader(RULES, own) : own;
+        int bytes = path.path().equals("/api/v2/alerts") ? ALERTS_BYTES : BODY_BYTES;
         all.add(
-                new ApiHandler(shared, scope, hasBody ? BODY_BYTES : 0, led)
+                new ApiHandler(shared, scope, hasBody ? bytes : 0, led)
                         .at(hasBody ? path.takes(DescribedPath.JSON) : path));
     }
 }

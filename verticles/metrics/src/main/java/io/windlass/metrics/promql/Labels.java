@@ -154,7 +154,8 @@ public final class Labels implements Comparable<Labels> {
         return text.append('}').toString();
     }
 
-    static String quoted(String text) {
+    /** A text in double quotes, as PromQL reads it. */
+    public static String quoted(String text) {
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 }

@@ -156,18 +156,19 @@ class AlertingTest {
         disk("a", 0.95);
         disk("b", 0.5);
         watched.pass(10);
-        Alert first = watched.board().alerts.values().iterator().next();
-        assertEquals(List.of(), new Muting(watched.board(), watched.now()).inhibitedBy(first));
+        assertEquals(List.of(), muted());
 
         watched.pass(100);
 
-        Muting muting = new Muting(watched.board(), watched.now());
-        for (Alert alert : watched.board().alerts.values()) {
-            boolean isQuiet =
-                    alert.labels().get("alertname").equals("Slow")
-                            && alert.labels().get("host").equals("a");
-            assertEquals(isQuiet, muting.isMuted(alert), alert.toString());
-        }
+        assertEquals(List.of("Slow a"), muted());
+    }
+
+    private List<String> muted() {
+        List<SentAlert> all = SentAlert.all(watched.board(), "");
+        return all.stream()
+                .filter(new Muting(watched.board(), all, watched.now())::isMuted)
+                .map(alert -> alert.labels().get("alertname") + " " + alert.labels().get("host"))
+                .toList();
     }
 
     @Test
@@ -293,6 +294,27 @@ class AlertingTest {
     }
 
     @Test
+    void aSeriesThatIsUnfitFailsItsRuleButNotItsNeighbours() {
+        watched.rules(
+                """
+                name: disk
+                interval: 1s
+                rules:
+                  - alert: Full
+                    expr: disk_used
+                    labels: {disk: ""}
+                    annotations: {a: "{{ $labels.host }}", b: "{{ $labels.host }}"}
+                """);
+        disk("a", 1);
+        watched.set(1, "__name__", "disk_used", "host", "a", "disk", "twin");
+        disk("b".repeat(7_000), 1);
+        disk("c".repeat(17_000), 1);
+
+        assertThrows(QueryException.class, () -> watched.pass(1));
+        assertEquals(List.of("Full FIRING", "Full FIRING"), watched.states());
+    }
+
+    @Test
     void aMessageAboutALongAlertFitsTheLog() {
         watched.put(Kind.RECEIVER, "oncall", "{\"webhook\":{\"url\":\"http://127.0.0.1:9/\"}}");
         watched.rules(DISK.replace("full\"", "x".repeat(11_000) + "\""));
@@ -346,7 +368,7 @@ class AlertingTest {
         for (int second = 0; second < 180; second++) {
             disk("a", second < 120 ? 0.95 : 0.5);
             watched.pass(1);
-            relay.run(watched.board(), watched.now());
+            relay.run(watched.board(), "", watched.now());
         }
 
         assertEquals(List.of(240_000L, 240_000L, 0L), validMillis);

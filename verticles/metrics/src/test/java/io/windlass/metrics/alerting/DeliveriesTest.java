@@ -94,7 +94,7 @@ class DeliveriesTest {
                     assertThrows(AlertingException.class, () -> entries.change(0, change))
                             .status());
         }
-        assertEquals(0, board().version());
+        assertEquals(0, board().snapshot().version());
     }
 
     @Test

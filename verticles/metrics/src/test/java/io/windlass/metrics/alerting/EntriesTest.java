@@ -1,6 +1,7 @@
 package io.windlass.metrics.alerting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -55,6 +56,21 @@ class EntriesTest {
         entries.change(0, new Change(Kind.ALERT, "a", "{}"));
 
         assertSame(silences, entries.load(0).of(Kind.SILENCE));
+    }
+
+    @Test
+    void aRoundGoesOnAfterAClientsChangeButNotAfterAnotherLeaders() {
+        for (Kind other : List.of(Kind.SILENCE, Kind.GROUP)) {
+            AlertState board = new AlertState(entries.load(0));
+            NotifiedGroup group = NotifiedGroup.begun(other.name(), Map.of(), 0);
+            board.note(group);
+            entries.change(0, new Change(other, "other", "{}"));
+
+            assertEquals(other == Kind.SILENCE, RoundCommit.log(entries, 0, board));
+            assertEquals(
+                    other == Kind.SILENCE, entries.load(0).of(Kind.GROUP).containsKey(group.key()));
+            assertFalse(board.isAt(entries.load(0).version()));
+        }
     }
 
     @Test

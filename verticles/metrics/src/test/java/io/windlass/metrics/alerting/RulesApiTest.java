@@ -28,18 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class RulesApiTest {
     private final Vertx vertx = Vertx.vertx();
-    private final FakeNode node = new FakeNode();
-    private final AlertRounds rounds =
-            new AlertRounds(
-                    vertx,
-                    node.entries(vertx),
-                    node,
-                    new History(),
-                    new NotifierSettings(
-                            Optional.empty(),
-                            "",
-                            new NotifierSettings.Phone("", "", Secret.NONE, ""),
-                            ""));
+    private final AlertRounds rounds = rounds(vertx);
     private final PartsApi parts = new PartsApi(rounds);
     private final RulesApi rules = new RulesApi(rounds);
 
@@ -68,6 +57,20 @@ class RulesApiTest {
         public SampleSink sink(int tenant) {
             return (time, samples) -> {};
         }
+    }
+
+    static AlertRounds rounds(Vertx vertx) {
+        FakeNode node = new FakeNode();
+        return new AlertRounds(
+                vertx,
+                node.entries(vertx),
+                node,
+                new History(),
+                new NotifierSettings(
+                        Optional.empty(),
+                        "",
+                        new NotifierSettings.Phone("", "", Secret.NONE, ""),
+                        ""));
     }
 
     @AfterEach

@@ -1,6 +1,8 @@
 package io.windlass.metrics.alerting;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.metrics.alerting.Entries.Snapshot;
+import io.windlass.metrics.alerting.notify.LongBodies;
 import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry.Kind;
@@ -19,6 +21,9 @@ import java.util.TreeMap;
 /** Alerts over metrics whose values a test sets, looked at every second without a node. */
 final class Watched {
 
+    static final String URL = "http://node:8080";
+
+    /** 08:00 UTC. */
     private static final long START = 1_800_000_000_000L;
 
     private final Map<Kind, Map<String, String>> entries = new EnumMap<>(Kind.class);
@@ -26,8 +31,13 @@ final class Watched {
     final List<Notification> messages = new ArrayList<>();
     final List<Notification> events = new ArrayList<>();
     final Map<Labels, Double> recorded = new TreeMap<>();
+    private final List<Post> posts = new ArrayList<>();
     private AlertState board;
+    private TakeOver takeOver = new TakeOver(0, Map.of());
     private long now = START;
+
+    /** The body of a webhook, and the second since the start at which it was logged. */
+    record Post(long second, JsonNode body) {}
 
     /** Metrics that have had their values for ever. */
     private final SampleSource source =
@@ -60,9 +70,41 @@ final class Watched {
         restart();
     }
 
+    /** Replaces the alertmanager.yml; an empty text removes it. */
+    void config(String yaml) {
+        ConfigFiles.changes(AlertmanagerConfig.FILE, yaml).forEach(this::commit);
+        restart();
+    }
+
+    void unset(String... labels) {
+        values.remove(Labels.of(labels));
+    }
+
+    /** Posts alerts as another program does, and returns the refusals. */
+    List<String> post(String json) {
+        return PostedAlerts.note(PostedAlerts.list(json), board, now);
+    }
+
+    /** Lets time pass without any node, and then one take over. */
+    void outage(int seconds) {
+        now += seconds * 1_000L;
+        restart();
+        takeOver = TakeOver.of(board, now);
+    }
+
+    List<Post> webhooks() {
+        return posts;
+    }
+
+    private Snapshot snapshot() {
+        Map<Kind, Map<String, String>> copy = new EnumMap<>(Kind.class);
+        entries.forEach((kind, texts) -> copy.put(kind, new TreeMap<>(texts)));
+        return new Snapshot(0, copy);
+    }
+
     /** Resumes from the stored state, as another node does when it takes over. */
     void restart() {
-        board = new AlertState(new Snapshot(0, entries));
+        board = new AlertState(snapshot());
     }
 
     void pass(int seconds) {
@@ -81,15 +123,17 @@ final class Watched {
                                 (time, samples) -> recorded.putAll(samples),
                                 board,
                                 now,
-                                () -> new SampleBudget(1_000_000));
+                                () -> new SampleBudget(1_000_000),
+                                takeOver,
+                                URL);
                 group.rules().forEach(rule -> evaluation.run(group, rule));
             }
         }
-        AlertRounds.settle(board, now);
+        AlertRounds.settle(board, takeOver, now);
         new Announcements(board, now).run();
-        new Dispatcher(board, now, "", true).run();
+        new Dispatcher(board, now, URL, true).run();
         board.changes().forEach(this::commit);
-        board.committed(0);
+        board.committed(snapshot(), false);
     }
 
     private void commit(Change change) {
@@ -102,6 +146,10 @@ final class Watched {
         if (change.kind() == Kind.MESSAGE) {
             Notification message = Json.read(change.text(), Notification.class);
             (message.way() == Notification.Way.EVENT ? events : messages).add(message);
+            if (message.way() == Notification.Way.WEBHOOK) {
+                String body = LongBodies.joined(message, board.messages).body();
+                posts.add(new Post((now - START) / 1_000, Json.read(body, JsonNode.class)));
+            }
         }
     }
 

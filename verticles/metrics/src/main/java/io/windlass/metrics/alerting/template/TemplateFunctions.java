@@ -110,7 +110,7 @@ final class TemplateFunctions {
                 3,
                 3,
                 all -> Regex.replaceAll(text(all, 0), text(all, 1), text(all, 2)));
-        define("externalURL", 0, 0, all -> "");
+        ALL.put("externalURL", new Definition(0, 0, (all, scope) -> scope.externalUrl()));
         define("pathPrefix", 0, 0, all -> "");
     }
 

@@ -16,7 +16,18 @@ public record TemplateScope(
         Map<String, String> labels,
         double value,
         long nowMillis,
-        Function<String, List<Series>> query) {
+        Function<String, List<Series>> query,
+        Map<String, String> externalLabels,
+        String externalUrl) {
+
+    /** A scope without external labels and without an address. */
+    public TemplateScope(
+            Map<String, String> labels,
+            double value,
+            long nowMillis,
+            Function<String, List<Series>> query) {
+        this(labels, value, nowMillis, query, Map.of(), "");
+    }
 
     /** The variables that Prometheus declares. */
     static final List<String> VARIABLES =
@@ -31,15 +42,15 @@ public record TemplateScope(
                         "Value",
                         value,
                         "ExternalLabels",
-                        Map.of(),
+                        externalLabels,
                         "ExternalURL",
-                        "");
+                        externalUrl);
         return new HashMap<>(
                 Map.of(
                         "$", data,
                         "$labels", labels,
                         "$value", value,
-                        "$externalLabels", Map.of(),
-                        "$externalURL", ""));
+                        "$externalLabels", externalLabels,
+                        "$externalURL", externalUrl));
     }
 }

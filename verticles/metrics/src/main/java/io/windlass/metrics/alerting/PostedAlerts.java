@@ -1,0 +1,114 @@
+package io.windlass.metrics.alerting;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.metrics.alerting.Alert.State;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Takes the alerts of other programs, such as a Prometheus that evaluates rules of its own. */
+final class PostedAlerts {
+    /** The year of a time that a program written in Go has not set. */
+    private static final String NO_TIME = "0001-";
+
+    private PostedAlerts() {}
+
+    /**
+     * Parses the body of a request.
+     *
+     * @throws AlertingException if it is no list, or too long
+     */
+    static JsonNode list(String body) {
+        try {
+            JsonNode sent = Json.MAPPER.readTree(body);
+            if (sent != null && sent.isArray() && sent.size() <= AlertState.ENTRIES_MAX) {
+                return sent;
+            }
+        } catch (JsonProcessingException malformed) {
+            throw AlertingException.invalid("the body is not JSON");
+        }
+        throw AlertingException.invalid(
+                "the body must be a list of at most " + AlertState.ENTRIES_MAX + " alerts");
+    }
+
+    /** Notes the valid alerts on the board, and returns the reason for each of the others. */
+    static List<String> note(JsonNode list, AlertState board, long now) {
+        List<String> refusals = new ArrayList<>();
+        for (int i = 0; i < list.size(); i++) {
+            try {
+                note(board, alert(list.get(i), now, board.resolveMillis()), now);
+            } catch (AlertingException invalid) {
+                refusals.add("alert " + i + ": " + invalid.getMessage());
+            }
+        }
+        return refusals;
+    }
+
+    private static void note(AlertState board, Alert alert, long now) {
+        if (alert.isTooLong()) {
+            throw AlertingException.invalid(Alert.TOO_LONG);
+        }
+        Alert before = board.alerts.get(alert.key());
+        boolean goesOn = before != null && before.firing();
+        if (alert.endsAt() <= now && !goesOn) {
+            return;
+        }
+        if (before == null && board.alertRoom() == 0) {
+            throw AlertingException.invalid(
+                    "a tenant may have " + AlertState.ENTRIES_MAX + " alerts");
+        }
+        board.note(
+                new Alert(
+                        "",
+                        alert.labels(),
+                        alert.annotations(),
+                        "",
+                        alert.endsAt() <= now ? State.RESOLVED : State.FIRING,
+                        goesOn ? Math.min(before.activeAt(), alert.activeAt()) : alert.activeAt(),
+                        goesOn ? before.firedAt() : now,
+                        0,
+                        alert.endsAt(),
+                        before != null && before.isAnnounced(),
+                        alert.generatorUrl()));
+    }
+
+    private static Alert alert(JsonNode one, long now, long resolveMillis) {
+        Map<String, String> labels = new TreeMap<>(Json.texts(one.path("labels")));
+        labels.values().removeIf(String::isEmpty);
+        if (labels.isEmpty() || labels.containsKey("")) {
+            throw AlertingException.invalid("at least one label pair required, each with a name");
+        }
+        String start = one.path("startsAt").asText("");
+        String end = one.path("endsAt").asText("");
+        boolean isOpen = end.isEmpty() || end.startsWith(NO_TIME);
+        boolean isNew = start.isEmpty() || start.startsWith(NO_TIME);
+        long startsAt = isNew ? now : Math.min(now, Silence.millis(start));
+        long endsAt = isOpen ? now + resolveMillis : Silence.millis(end);
+        String link = one.path("generatorURL").asText("");
+        Map<String, String> annotations = Json.texts(one.path("annotations"));
+        long activeAt = Math.min(startsAt, endsAt);
+        Function<String, Alert> linked =
+                url ->
+                        new Alert(
+                                "",
+                                labels,
+                                annotations,
+                                "",
+                                State.FIRING,
+                                activeAt,
+                                now,
+                                0,
+                                endsAt,
+                                false,
+                                url);
+        // The link holds the whole query of a rule; the alert matters more.
+        return link.isEmpty() || linked.apply(link).isTooLong()
+                ? linked.apply(null)
+                : linked.apply(link);
+    }
+}

@@ -1,0 +1,83 @@
+package io.windlass.metrics.alerting;
+
+import io.windlass.metrics.alerting.Alert.State;
+import io.windlass.metrics.alerting.notify.GroupedAlert;
+import io.windlass.metrics.promql.Labels;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An alert as Prometheus hands it to Alertmanager: firing or resolved, and with external labels.
+ *
+ * @param key its name on the log
+ */
+record SentAlert(String key, Alert alert, Labels labels, String generatorUrl) {
+
+    /**
+     * The alerts of a tenant. Alerts with the same labels are one, which fires if any of them does.
+     *
+     * @param externalUrl the address of the node in links
+     */
+    static List<SentAlert> all(AlertState board, String externalUrl) {
+        Map<String, String> links = new HashMap<>();
+        for (RuleGroup group : board.rules.values()) {
+            for (Rule rule : group.rules()) {
+                links.put(Evaluation.source(group, rule), rule.expr());
+            }
+        }
+        Map<String, String> encoded = new HashMap<>();
+        Map<Labels, SentAlert> all = new LinkedHashMap<>();
+        board.alerts.forEach(
+                (key, alert) -> {
+                    if (alert.state() == State.PENDING && alert.firedAt() == 0) {
+                        return;
+                    }
+                    Map<String, String> labels = new HashMap<>(alert.labels());
+                    String link = alert.generatorUrl() == null ? "" : alert.generatorUrl();
+                    if (alert.isOfRule()) {
+                        board.externalLabels().forEach(labels::putIfAbsent);
+                        link =
+                                encoded.computeIfAbsent(
+                                        links.getOrDefault(alert.rule(), "ALERTS"),
+                                        query -> link(externalUrl, query));
+                    }
+                    SentAlert sent = new SentAlert(key, alert, Labels.of(labels), link);
+                    all.merge(sent.labels, sent, (one, other) -> one.firing() ? one : other);
+                });
+        return List.copyOf(all.values());
+    }
+
+    private static String link(String externalUrl, String query) {
+        return externalUrl
+                + "/console/metrics?expr="
+                + URLEncoder.encode(query, StandardCharsets.UTF_8);
+    }
+
+    boolean firing() {
+        return alert.firing();
+    }
+
+    /** Prometheus names the time at which an alert fired, not the one at which it was pending. */
+    long startsAt() {
+        return alert.isOfRule() ? alert.firedAt() : alert.activeAt();
+    }
+
+    String fingerprint() {
+        return GroupedAlert.fingerprint(labels.asMap());
+    }
+
+    GroupedAlert grouped() {
+        return new GroupedAlert(
+                labels.asMap(),
+                alert.annotations(),
+                firing(),
+                startsAt(),
+                alert.endsAt(),
+                generatorUrl,
+                alert.value());
+    }
+}
