@@ -25,11 +25,12 @@ import io.windlass.metrics.promql.QueryRoom;
 import io.windlass.metrics.remote.ClusterPeers;
 import io.windlass.metrics.remote.RemoteOutputs;
 import io.windlass.metrics.remote.SampleHolding;
+import io.windlass.metrics.scrape.DnsDiscovery;
 import io.windlass.metrics.scrape.Scrape;
 import io.windlass.metrics.scrape.ScrapeClient;
 import io.windlass.metrics.scrape.Scraper;
 import io.windlass.metrics.scrape.Scrapes;
-import io.windlass.metrics.scrape.Target;
+import io.windlass.metrics.scrape.job.Target;
 import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStores;
 import io.windlass.metrics.tsdb.SampleTopic;
@@ -46,7 +47,6 @@ import org.slf4j.LoggerFactory;
 /** Assembles the sample store of a node with its inputs, queries and forwarding. */
 public final class Metrics {
     private static final Logger LOG = LoggerFactory.getLogger(Metrics.class);
-    private static final long DISCOVER_MILLIS = 30_000;
     private static final long OWN_INTERVAL_MILLIS = 15_000;
 
     /** The queries that take turns, for each processor that they may use. */
@@ -107,7 +107,10 @@ public final class Metrics {
         Scraper.Surroundings around =
                 new Scraper.Surroundings(vertx, context, writer, stores, metadata, clock);
         this.scrapes =
-                new Scrapes(around, new ScrapeClient(vertx, context, goals.egress(), isLegacy));
+                new Scrapes(
+                        around,
+                        new ScrapeClient(vertx, context, goals.egress(), isLegacy),
+                        new DnsDiscovery(vertx, goals.egress().policy()));
     }
 
     ClusterPeers nodes() {
@@ -195,16 +198,8 @@ public final class Metrics {
         readers =
                 topics.stream().map(topic -> new TopicReader(vertx, topic, write, stores)).toList();
         Labels labels = Labels.of("job", "windlass", "instance", instance);
-        Target target = new Target(0, "", labels, OWN_INTERVAL_MILLIS);
+        Target target = Target.own(labels, OWN_INTERVAL_MILLIS);
         run.start();
-        vertx.setPeriodic(
-                DISCOVER_MILLIS,
-                timer ->
-                        writer.executeBlocking(
-                                () -> {
-                                    scrapes.discover();
-                                    return null;
-                                }));
         return onward.start()
                 .onFailure(
                         problem ->
@@ -216,7 +211,7 @@ public final class Metrics {
                         done ->
                                 scrapes.always(
                                         target,
-                                        arrival ->
+                                        (same, arrival) ->
                                                 writer.executeBlocking(
                                                         () ->
                                                                 new Scrape.Page(

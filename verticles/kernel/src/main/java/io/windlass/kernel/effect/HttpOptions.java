@@ -3,6 +3,7 @@ package io.windlass.kernel.effect;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How an HTTP request logs in, whom it trusts, and whether it follows redirects.
@@ -14,6 +15,33 @@ public record HttpOptions(
     /** No login, the node's authorities, no redirects. */
     public static final HttpOptions PLAIN =
             new HttpOptions(Optional.empty(), List.of(), Tls.USUAL, false);
+
+    /** The files of the node that these options name. */
+    public List<String> files() {
+        return Stream.of(
+                        headers.stream().map(Header::value),
+                        login.stream().flatMap(HttpOptions::secrets),
+                        secrets(tls))
+                .flatMap(some -> some)
+                .map(Secret::file)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<Secret> secrets(Login login) {
+        if (login instanceof Basic basic) {
+            return Stream.of(basic.user(), basic.password());
+        }
+        if (login instanceof ClientGrant grant) {
+            return Stream.concat(Stream.of(grant.id(), grant.secret()), secrets(grant.tls()));
+        }
+        return Stream.of(((Credentials) login).credentials());
+    }
+
+    private static Stream<Secret> secrets(Tls tls) {
+        return Stream.of(tls.authority(), tls.certificate(), tls.key());
+    }
 
     /**
      * A text, or the file of the node that has it. The file is read for each request, and only for

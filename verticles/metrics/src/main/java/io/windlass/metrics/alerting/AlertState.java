@@ -7,6 +7,7 @@ import io.windlass.metrics.alerting.notify.Receivers;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.config.Globals;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.config.Section;
 import java.util.ArrayList;
@@ -43,6 +44,8 @@ final class AlertState {
 
     /** The texts of jobs that scrape targets. */
     final Map<String, String> scrapes;
+
+    final Globals globals;
 
     /** The texts of the files of notification templates. */
     final Map<String, String> templates;
@@ -91,7 +94,8 @@ final class AlertState {
         notices.replaceAll((key, notice) -> notice.joined(snapshot.of(Kind.GROUP)));
         this.messages =
                 read(snapshot, Kind.MESSAGE, (name, text) -> Json.read(text, Notification.class));
-        this.scrapes = snapshot.of(Kind.SCRAPE);
+        this.scrapes = ScrapeNotes.all(snapshot);
+        this.globals = ScrapeNotes.globals(scrapes);
     }
 
     static String file(String name) {

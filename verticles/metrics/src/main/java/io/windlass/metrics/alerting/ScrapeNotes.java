@@ -1,16 +1,25 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.metrics.alerting.Entries.Snapshot;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Globals;
+import io.windlass.metrics.promql.QueryException;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The jobs that scrape targets, as texts on the log beside the rules, so that all nodes know them.
  * Its callers are workers, which may wait.
  */
 public final class ScrapeNotes {
+    /** The name of the {@code prometheus.yml} among the texts; no job has it. */
+    public static final String FILE = "";
+
+    private static final String CONFIG = "prometheus";
 
     private final Entries entries;
 
@@ -18,27 +27,64 @@ public final class ScrapeNotes {
         this.entries = rounds.entries();
     }
 
-    /** The texts of a tenant's jobs by their names. */
+    /** The texts of a tenant's single jobs by their names, and its {@link #FILE}. */
     public Map<String, String> all(int tenant) {
-        return entries.load(tenant).of(Kind.SCRAPE);
+        return all(entries.load(tenant));
+    }
+
+    static Map<String, String> all(Snapshot snapshot) {
+        Map<String, String> all = new TreeMap<>(snapshot.of(Kind.SCRAPE));
+        all.putAll(snapshot.of(Kind.SCRAPE_CONFIG));
+        ConfigFiles.text(snapshot.of(Kind.CONFIG), CONFIG).ifPresent(text -> all.put(FILE, text));
+        return all;
+    }
+
+    /** The globals of the file among {@code texts}; none if it was written by hand and is wrong. */
+    static Globals globals(Map<String, String> texts) {
+        try {
+            return texts.containsKey(FILE) ? Globals.ofFile(texts.get(FILE)) : Globals.NONE;
+        } catch (AlertingException | QueryException malformed) {
+            return Globals.NONE;
+        }
     }
 
     /**
      * Notes a job.
      *
+     * @param isShort whether a node of format 2 can read it
      * @throws AlertingException if it is too long, or there are too many
      */
-    public void put(int tenant, String name, String text) {
+    public void put(int tenant, String name, String text, boolean isShort) {
         if (text.length() > Entry.TEXT_CHARS_MAX) {
             throw AlertingException.invalid(
                     "the scrape job has more than "
                             + Entry.TEXT_CHARS_MAX
-                            + " characters: name the targets in a file, or split it");
+                            + " characters: name the targets in a file, split it, or upload it in a"
+                            + " prometheus.yml");
         }
-        entries.change(tenant, new Change(Kind.SCRAPE, name, text));
+        Change plain = new Change(Kind.SCRAPE, name, isShort ? text : "");
+        if (isShort && !entries.load(tenant).of(Kind.SCRAPE_CONFIG).containsKey(name)) {
+            entries.change(tenant, plain);
+        } else {
+            Change full = new Change(Kind.SCRAPE_CONFIG, name, isShort ? "" : text);
+            entries.changeInFormat3(tenant, List.of(plain, full));
+        }
     }
 
     public void remove(int tenant, String name) {
-        entries.change(tenant, new Change(Kind.SCRAPE, name, ""));
+        put(tenant, name, "", true);
+    }
+
+    /**
+     * Replaces the {@code prometheus.yml}; an empty text removes it.
+     *
+     * @param isDryRun whether only its length is checked
+     * @throws AlertingException if it is too long
+     */
+    public void putFile(int tenant, String text, boolean isDryRun) {
+        List<Change> changes = ConfigFiles.changes(CONFIG, text);
+        if (!isDryRun) {
+            entries.changeInFormat3(tenant, changes);
+        }
     }
 }

@@ -103,9 +103,13 @@ public final class MetricsHandlers {
         get(
                 path("GET /api/v1/metadata", "Lists the metric metadata").may("metric", "limit"),
                 held("metadata", parts.query()::metadata));
+        TargetsApi targets = parts.scrape().targets();
         get(
-                path("GET /api/v1/targets", "Lists the scrape targets"),
-                parts.forwarder().byLeader("targets", parts.scrape()::targets));
+                path("GET /api/v1/targets", "Lists the scrape targets").may("state", "scrapePool"),
+                parts.forwarder().byLeader("targets", targets::targets));
+        get(
+                path("GET /api/v1/scrape_pools", "Lists the names of the scrape jobs"),
+                parts.forwarder().byLeader("scrape pools", targets::pools));
         get(
                 path("GET /api/v1/status/buildinfo", "Reads the build information"),
                 asked -> StoreApi.build(parts.version()));
@@ -181,6 +185,19 @@ public final class MetricsHandlers {
         operate(
                 path("DELETE " + one, "Deletes a scrape job").answers(DONE, ""),
                 own(scrape::delete));
+        String file = "/v1/prometheus-config";
+        get(
+                path("GET " + file, "Reads the prometheus.yml, without its secrets"),
+                own(scrape::getFile));
+        operate(
+                path("PUT " + file, "Uploads a prometheus.yml, which replaces the last one")
+                        .may("dry_run", "skip_unsupported")
+                        .takes("application/yaml"),
+                own(scrape::putFile));
+        operate(
+                path("DELETE " + file, "Deletes the prometheus.yml and its scrape jobs")
+                        .answers(DONE, ""),
+                own(scrape::deleteFile));
     }
 
     private static DescribedPath path(String endpoint, String summary) {

@@ -1,6 +1,6 @@
 package io.windlass.metrics.api;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,24 +11,26 @@ import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.metrics.alerting.ScrapeNotes;
-import io.windlass.metrics.promql.Durations;
+import io.windlass.metrics.config.Secrets;
+import io.windlass.metrics.config.Yaml;
+import io.windlass.metrics.promql.Matchers;
 import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.remote.ClusterPeers;
-import io.windlass.metrics.scrape.ScrapeClient;
-import io.windlass.metrics.scrape.ScrapeJob;
-import io.windlass.metrics.scrape.Scraper;
 import io.windlass.metrics.scrape.Scrapes;
-import io.windlass.metrics.scrape.Target;
+import io.windlass.metrics.scrape.job.PrometheusConfig;
+import io.windlass.metrics.scrape.job.ScrapeJob;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
-/** Answers requests about jobs and their targets. Used by workers. */
+/** Answers requests about single jobs and about the {@code prometheus.yml}. Used by workers. */
 public final class ScrapeApi {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int NAME_CHARS_MAX = 100;
     private static final int OK = 200;
-    private static final double MILLIS = 1_000;
 
     private final Scrapes scrapes;
     private final ScrapeNotes notes;
@@ -45,22 +47,36 @@ public final class ScrapeApi {
         this.nodes = nodes;
     }
 
+    TargetsApi targets() {
+        return new TargetsApi(scrapes);
+    }
+
     ApiAnswer put(ApiRequest asked) throws IOException {
         String name = asked.path().get(0);
         if (name.isBlank() || name.length() > NAME_CHARS_MAX) {
             throw QueryException.badData(
                     "the name of a scrape job has from 1 to " + NAME_CHARS_MAX + " characters");
         }
-        ScrapeJob job = ScrapeJob.read(asked.tenant(), name, asked.body());
-        if (job.file().isPresent() && !scrapes.mayNameFiles(asked.tenant())) {
+        ScrapeJob job = ScrapeJob.read(name, ScrapeJob.sent(asked.body()), Matchers.limit());
+        job.config().refuseUnsupported();
+        if (!scrapes.mayNameFiles(asked.tenant(), job)) {
             return ApiAnswer.problem(Gate.forbidden(Scrapes.NO_FILES));
         }
-        if (job.http().filter(Urls::hasMask).isPresent()) {
+        if (Urls.hasMask(job.config().node().path("http").asText())) {
             throw QueryException.badData(Urls.maskRefusal("http"));
         }
-        notes.put(asked.tenant(), name, job.body().toString());
+        ScrapeJob.checkTargets(List.of(job));
+        refuseUploaded(notes.all(asked.tenant()), name);
+        notes.put(asked.tenant(), name, job.config().node().toString(), job.isShort());
         follow(asked.tenant());
-        return json(described(job));
+        return json(single(job));
+    }
+
+    private static void refuseUploaded(Map<String, String> texts, String name) {
+        if (!texts.containsKey(name) && namesInFile(texts).contains(name)) {
+            throw QueryException.badData(
+                    "the scrape job " + name + " belongs to the prometheus.yml: upload that again");
+        }
     }
 
     /** Begins at once; a node that does not lead leaves it to the one that does. */
@@ -70,85 +86,152 @@ public final class ScrapeApi {
         }
     }
 
-    private static ScrapeJob job(int tenant, String name, String text) {
-        return ScrapeJob.read(tenant, name, text.getBytes(StandardCharsets.UTF_8));
-    }
-
     ApiAnswer get(ApiRequest asked) throws IOException {
         String name = asked.path().get(0);
-        String text = notes.all(asked.tenant()).get(name);
-        return text == null ? absent(asked) : json(described(job(asked.tenant(), name, text)));
+        Map<String, String> texts = notes.all(asked.tenant());
+        boolean isSingle = !name.equals(ScrapeNotes.FILE) && texts.containsKey(name);
+        ObjectNode job = isSingle ? single(name, texts.get(name)) : uploaded(texts).get(name);
+        return job == null ? absent("scrape job " + name) : json(job);
     }
 
     ApiAnswer all(ApiRequest asked) throws IOException {
+        Map<String, String> texts = notes.all(asked.tenant());
+        Map<String, ObjectNode> jobs = uploaded(texts);
+        texts.forEach(
+                (name, text) -> {
+                    if (!name.equals(ScrapeNotes.FILE)) {
+                        jobs.put(name, single(name, text));
+                    }
+                });
         ObjectNode all = JSON.createObjectNode();
-        ArrayNode scrapes = all.putArray("scrapes");
-        notes.all(asked.tenant())
-                .forEach((name, text) -> scrapes.add(described(job(asked.tenant(), name, text))));
+        all.putArray("scrapes").addAll(jobs.values());
         return json(all);
     }
 
-    ApiAnswer delete(ApiRequest asked) throws IOException {
+    ApiAnswer delete(ApiRequest asked) {
         String name = asked.path().get(0);
-        if (!notes.all(asked.tenant()).containsKey(name)) {
-            return absent(asked);
+        Map<String, String> texts = notes.all(asked.tenant());
+        refuseUploaded(texts, name);
+        if (name.equals(ScrapeNotes.FILE) || !texts.containsKey(name)) {
+            return absent("scrape job " + name);
         }
         notes.remove(asked.tenant(), name);
         follow(asked.tenant());
         return ApiAnswer.DONE;
     }
 
-    private static ApiAnswer absent(ApiRequest asked) {
-        String detail = "there is no scrape job " + asked.path().get(0);
-        return ApiAnswer.problem(Problem.of(ProblemKind.NOT_FOUND, detail));
+    ApiAnswer putFile(ApiRequest asked) throws IOException {
+        PrometheusConfig config =
+                PrometheusConfig.read(ScrapeJob.sent(asked.body()), Matchers.limit());
+        if (!isSet(asked, "skip_unsupported")) {
+            config.file().refuseUnsupported();
+        }
+        if (!config.jobs().stream().allMatch(job -> scrapes.mayNameFiles(asked.tenant(), job))) {
+            String members = String.join(", ", config.file().fileMembers());
+            return ApiAnswer.problem(Gate.forbidden(members + ": " + Scrapes.NO_FILES));
+        }
+        ScrapeJob.checkTargets(config.jobs());
+        Map<String, String> texts = notes.all(asked.tenant());
+        for (ScrapeJob job : config.jobs()) {
+            if (texts.containsKey(job.name())) {
+                throw job.config()
+                        .invalid(
+                                "job_name",
+                                "a single job has it: DELETE /v1/scrapes/" + job.name());
+            }
+        }
+        notes.putFile(asked.tenant(), config.file().node().toString(), isSet(asked, "dry_run"));
+        follow(asked.tenant());
+        ObjectNode answer = summary(config);
+        List<String> removed = namesInFile(texts);
+        config.jobs().forEach(job -> removed.remove(job.name()));
+        return json(answer.set("removed_jobs", JSON.valueToTree(removed)));
+    }
+
+    private static boolean isSet(ApiRequest asked, String name) {
+        List<String> values = asked.parameters().all(name);
+        if (!List.of("true", "false").containsAll(values)) {
+            throw QueryException.badData("the parameter " + name + " has to be true or false");
+        }
+        return values.contains("true");
+    }
+
+    ApiAnswer getFile(ApiRequest asked) throws IOException {
+        Optional<PrometheusConfig> config = file(notes.all(asked.tenant()));
+        return config.isEmpty()
+                ? absent("prometheus.yml")
+                : json(
+                        summary(config.get())
+                                .set("config", Secrets.masked(config.get().file().node())));
+    }
+
+    ApiAnswer deleteFile(ApiRequest asked) {
+        if (!notes.all(asked.tenant()).containsKey(ScrapeNotes.FILE)) {
+            return absent("prometheus.yml");
+        }
+        notes.putFile(asked.tenant(), "", false);
+        follow(asked.tenant());
+        return ApiAnswer.DONE;
+    }
+
+    private static ObjectNode summary(PrometheusConfig config) {
+        ObjectNode answer = JSON.createObjectNode();
+        ArrayNode jobs = answer.putArray("jobs");
+        config.jobs().forEach(job -> jobs.add(job.name()));
+        ArrayNode warnings = answer.putArray("warnings");
+        config.file().unsupportedMembers().forEach(warnings::add);
+        config.file().warnings().forEach(warnings::add);
+        return answer;
+    }
+
+    /** The stored file, without the members that were left out: nobody knows their secrets. */
+    private static Optional<PrometheusConfig> file(Map<String, String> texts) {
+        Optional<PrometheusConfig> config =
+                Optional.ofNullable(texts.get(ScrapeNotes.FILE))
+                        .map(text -> PrometheusConfig.read(Yaml.read(text), Matchers.limit()));
+        config.ifPresent(read -> read.file().hideIgnored());
+        return config;
+    }
+
+    private static List<String> namesInFile(Map<String, String> texts) {
+        List<String> names = new ArrayList<>();
+        for (JsonNode job :
+                Yaml.read(texts.getOrDefault(ScrapeNotes.FILE, "{}")).path("scrape_configs")) {
+            names.add(job.path("job_name").asText());
+        }
+        return names;
+    }
+
+    private static Map<String, ObjectNode> uploaded(Map<String, String> texts) {
+        Map<String, ObjectNode> jobs = new TreeMap<>();
+        for (ScrapeJob job : file(texts).map(PrometheusConfig::jobs).orElse(List.of())) {
+            jobs.put(job.name(), described(job).put("source", "prometheus-config"));
+        }
+        return jobs;
+    }
+
+    private static ObjectNode single(String name, String text) {
+        return single(ScrapeJob.read(name, Yaml.read(text), Matchers.limit()));
+    }
+
+    private static ObjectNode single(ScrapeJob job) {
+        List<String> warnings = job.config().warnings();
+        return warnings.isEmpty()
+                ? described(job)
+                : described(job).set("warnings", JSON.valueToTree(warnings));
     }
 
     private static ObjectNode described(ScrapeJob job) {
         ObjectNode node = JSON.createObjectNode().put("name", job.name());
-        node.setAll(job.body());
-        job.http().ifPresent(url -> node.put("http", Urls.masked(url)));
-        return node.put("interval_seconds", job.intervalSeconds());
+        node.setAll((ObjectNode) Secrets.masked(job.config().node()));
+        return node.put("interval_seconds", (job.intervalMillis() + 999) / 1_000);
+    }
+
+    private static ApiAnswer absent(String what) {
+        return ApiAnswer.problem(Problem.of(ProblemKind.NOT_FOUND, "there is no " + what));
     }
 
     static ApiAnswer json(ObjectNode node) throws IOException {
         return new ApiAnswer(OK, MediaTypes.JSON, Buffer.buffer(JSON.writeValueAsBytes(node)));
-    }
-
-    /** Lists the targets in the format of Prometheus. */
-    ApiAnswer targets(ApiRequest asked) throws IOException {
-        return ApiEnvelope.success(
-                json -> {
-                    json.writeStartObject();
-                    json.writeArrayFieldStart("activeTargets");
-                    for (Scraper scraper : scrapes.targets(asked.tenant())) {
-                        target(json, scraper.target(), scraper.state());
-                    }
-                    json.writeEndArray();
-                    json.writeArrayFieldStart("droppedTargets");
-                    json.writeEndArray();
-                    json.writeObjectFieldStart("droppedTargetCounts");
-                    json.writeEndObject();
-                    json.writeEndObject();
-                });
-    }
-
-    private static void target(JsonGenerator json, Target target, Scraper.State state)
-            throws IOException {
-        json.writeStartObject();
-        json.writeFieldName("discoveredLabels");
-        ApiEnvelope.labels(json, target.labels());
-        json.writeFieldName("labels");
-        ApiEnvelope.labels(json, target.labels());
-        json.writeStringField("scrapePool", target.job());
-        json.writeStringField("scrapeUrl", target.address());
-        json.writeStringField("globalUrl", target.address());
-        json.writeStringField("lastError", state.error());
-        json.writeStringField("lastScrape", Instant.ofEpochMilli(state.startMillis()).toString());
-        json.writeNumberField("lastScrapeDuration", state.tookMillis() / MILLIS);
-        json.writeStringField("health", state.health());
-        String interval = Durations.text(target.intervalMillis());
-        json.writeStringField("scrapeInterval", interval);
-        json.writeStringField("scrapeTimeout", Durations.text(ScrapeClient.TIMEOUT_MILLIS));
-        json.writeEndObject();
     }
 }

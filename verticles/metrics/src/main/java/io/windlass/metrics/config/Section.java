@@ -2,6 +2,7 @@ package io.windlass.metrics.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.metrics.promql.Durations;
 import io.windlass.metrics.promql.QueryException;
 import java.util.ArrayList;
@@ -28,7 +29,12 @@ public final class Section {
     private final Set<String> read = new HashSet<>();
 
     /** The findings in one file, each as {@code path: text}. */
-    private record Notes(List<String> warnings, List<String> unsupported, List<String> files) {}
+    private static final class Notes {
+        private final List<String> warnings = new ArrayList<>();
+        private final List<String> unsupported = new ArrayList<>();
+        private final List<String> files = new ArrayList<>();
+        private final List<Map.Entry<ObjectNode, String>> ignored = new ArrayList<>();
+    }
 
     private Section(JsonNode node, String path, Notes notes) {
         if (!node.isObject() && isGiven(node)) {
@@ -40,6 +46,11 @@ public final class Section {
         this.notes = notes;
     }
 
+    /** An object without members. */
+    public static Section empty() {
+        return of(MissingNode.getInstance());
+    }
+
     /** The root of a file. */
     public static Section of(JsonNode root) {
         return of(root, "");
@@ -47,8 +58,7 @@ public final class Section {
 
     /** A part of a file whose other parts are read in another way. */
     public static Section of(JsonNode part, String path) {
-        return new Section(
-                part, path, new Notes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+        return new Section(part, path, new Notes());
     }
 
     private static boolean isGiven(JsonNode value) {
@@ -163,20 +173,38 @@ public final class Section {
         if (!file.startsWith("/") || file.indexOf('\0') >= 0) {
             throw invalid(name, "it has to be an absolute path on the node");
         }
-        note(notes.files(), path(name));
+        note(notes.files, path(name));
         return file;
     }
 
     /** Notes a member that is harmless to leave out, and what takes its place. */
     public void warn(String name, String instead) {
         read.add(name);
-        note(notes.warnings(), path(name) + ": " + instead);
+        note(notes.warnings, path(name) + ": " + instead);
     }
 
     /** Notes a member without which the result would differ, and what to do instead. */
     public void unsupported(String name, String instead) {
         read.add(name);
-        note(notes.unsupported(), path(name) + ": " + instead);
+        note(notes.unsupported, path(name) + ": " + instead);
+        hide(name);
+    }
+
+    /** Warns of a member that is not read at all, so that its secrets are unknown. */
+    public void ignore(String name, String instead) {
+        warn(name, instead);
+        hide(name);
+    }
+
+    private void hide(String name) {
+        if (node instanceof ObjectNode object && object.has(name)) {
+            notes.ignored.add(Map.entry(object, name));
+        }
+    }
+
+    /** Overwrites the values of the ignored and the unsupported members in the file's tree. */
+    public void hideIgnored() {
+        notes.ignored.forEach(member -> member.getKey().put(member.getValue(), "<ignored>"));
     }
 
     private static void note(List<String> all, String one) {
@@ -194,23 +222,23 @@ public final class Section {
 
     /** The warnings of the whole file. */
     public List<String> warnings() {
-        return List.copyOf(notes.warnings());
+        return List.copyOf(notes.warnings);
     }
 
     /** The unsupported members of the whole file. */
     public List<String> unsupportedMembers() {
-        return List.copyOf(notes.unsupported());
+        return List.copyOf(notes.unsupported);
     }
 
     /** Throws if the file has unsupported members, and names them all. */
     public void refuseUnsupported() {
-        if (!notes.unsupported().isEmpty()) {
-            throw QueryException.badData(String.join("; ", notes.unsupported()));
+        if (!notes.unsupported.isEmpty()) {
+            throw QueryException.badData(String.join("; ", notes.unsupported));
         }
     }
 
     /** The paths of the members that name files of the node, which only tenant 0 may do. */
     public List<String> fileMembers() {
-        return List.copyOf(notes.files());
+        return List.copyOf(notes.files);
     }
 }

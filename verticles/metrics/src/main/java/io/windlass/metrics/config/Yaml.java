@@ -1,11 +1,15 @@
 package io.windlass.metrics.config;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.StringReader;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -24,10 +28,17 @@ public final class Yaml {
     private static final int DEPTH_MAX = 50;
     private static final Pattern NUMBER = Pattern.compile("0|-?[1-9]\\d{0,17}");
 
+    private static final ObjectReader STRICT =
+            Json.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
+
     /** Bounds the size of the tree, which aliases could multiply. */
     private int charsLeft = 4 << 20;
 
-    private Yaml() {}
+    private final boolean isStrict;
+
+    private Yaml(boolean isStrict) {
+        this.isStrict = isStrict;
+    }
 
     /**
      * Parses {@code text}, which may begin with a byte order mark.
@@ -35,22 +46,31 @@ public final class Yaml {
      * @throws AlertingException if it is malformed
      */
     public static JsonNode read(String text) {
+        return new Yaml(false).parse(text);
+    }
+
+    /** The same, but a member that comes twice is refused instead of overwritten. */
+    public static JsonNode readStrictly(String text) {
+        return new Yaml(true).parse(text);
+    }
+
+    private JsonNode parse(String text) {
         String plain = text.startsWith("\uFEFF") ? text.substring(1) : text;
         try {
             // YAML refuses JSON that is indented with tabs.
-            JsonNode json = Json.MAPPER.readTree(plain);
+            JsonNode json = (isStrict ? STRICT : Json.MAPPER.reader()).readTree(plain);
             return json.isContainerNode() ? json : readYaml(plain);
         } catch (JsonProcessingException notJson) {
             return readYaml(plain);
         }
     }
 
-    private static JsonNode readYaml(String text) {
+    private JsonNode readYaml(String text) {
         LoaderOptions options = new LoaderOptions();
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         try {
             Node root = new org.yaml.snakeyaml.Yaml(options).compose(new StringReader(text));
-            return root == null ? Json.MAPPER.missingNode() : new Yaml().tree(root, 0);
+            return root == null ? Json.MAPPER.missingNode() : tree(root, 0);
         } catch (YAMLException malformed) {
             throw AlertingException.invalid(
                     "the text is not valid YAML or JSON: "
@@ -82,10 +102,16 @@ public final class Yaml {
 
     private ObjectNode object(MappingNode mapping, int depth) {
         ObjectNode object = Json.MAPPER.createObjectNode();
+        Set<String> names = new HashSet<>();
         for (NodeTuple member : mapping.getValue()) {
             JsonNode value = tree(member.getValueNode(), depth + 1);
             if (!member.getKeyNode().getTag().equals(Tag.MERGE)) {
-                object.set(tree(member.getKeyNode(), depth + 1).asText(), value);
+                String name = tree(member.getKeyNode(), depth + 1).asText();
+                if (isStrict && !names.add(name)) {
+                    int line = member.getKeyNode().getStartMark().getLine() + 1;
+                    throw new YAMLException("line " + line + " repeats the field " + name);
+                }
+                object.set(name, value);
                 continue;
             }
             for (JsonNode merged : value.isArray() ? value : List.of(value)) {

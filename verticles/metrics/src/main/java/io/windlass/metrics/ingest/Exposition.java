@@ -1,10 +1,14 @@
 package io.windlass.metrics.ingest;
 
 import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.Numbers;
 import io.windlass.metrics.tsdb.WireException;
+import java.math.BigDecimal;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Reads what a target exposes: the text format of Prometheus, version 0.0.4, and OpenMetrics 1.0.
@@ -17,11 +21,11 @@ import java.util.TreeMap;
  * <p>OpenMetrics has its times in seconds, exemplars behind a {@code #}, and an end.
  */
 public final class Exposition {
-    /** The formats that a scrape asks for. */
-    public static final String ACCEPT =
-            "application/openmetrics-text;version=1.0.0,text/plain;version=0.0.4;q=0.5,*/*;q=0.1";
-
-    private static final Set<String> ABOUT = Set.of("TYPE", "HELP", "UNIT");
+    private static final Pattern ABOUT =
+            Pattern.compile(
+                    "(?s)#[ \\t]+(TYPE|HELP|UNIT)[ \\t]+(\"(?:[^\"\\\\]|\\\\.)*+\"|\\S+)[ \\t]*(.*)");
+    private static final Pattern DECIMAL =
+            Pattern.compile("[+-]?+(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
     private static final double MILLIS = 1_000;
 
     private final String text;
@@ -80,9 +84,15 @@ public final class Exposition {
     }
 
     private void about(String words) {
-        String[] parts = words.split("[ \\t]+", 4);
-        if (parts.length >= 3 && ABOUT.contains(parts[1])) {
-            reader.about(parts[2], parts[1], parts.length > 3 ? parts[3] : "");
+        Matcher parts = ABOUT.matcher(words);
+        if (parts.matches()) {
+            StringBuilder name = new StringBuilder();
+            if (parts.group(2).startsWith("\"")) {
+                unquote(parts.group(2), 0, name);
+            } else {
+                name.append(parts.group(2));
+            }
+            reader.about(name.toString(), parts.group(1), parts.group(3));
         }
     }
 
@@ -163,6 +173,11 @@ public final class Exposition {
      * @throws WireException if they are malformed
      */
     public static Labels labels(String series) {
+        return Labels.of(written(series));
+    }
+
+    /** The same with the labels whose values are empty. */
+    public static Map<String, String> written(String series) {
         Map<String, String> labels = new TreeMap<>();
         int open = series.indexOf('{');
         String name = open < 0 ? series : series.substring(0, open).strip();
@@ -173,7 +188,38 @@ public final class Exposition {
         while (at < series.length() && series.charAt(at) != '}') {
             at = label(series, at, labels);
         }
-        return Labels.of(labels);
+        return labels;
+    }
+
+    /**
+     * Writes the {@code le} of a histogram and the {@code quantile} of a summary as OpenMetrics
+     * does, {@code 1} as {@code 1.0}, so that a series does not depend on the format of its page.
+     *
+     * @param type from the last line {@code TYPE}
+     */
+    public static void normalize(String type, Map<String, String> labels) {
+        if (type.equals("histogram") || type.equals("summary")) {
+            labels.computeIfPresent(
+                    type.equals("histogram") ? "le" : "quantile", (name, value) -> normal(value));
+        }
+    }
+
+    /** The shortest digits, with an exponent where the format {@code g} of Go has one. */
+    private static String normal(String number) {
+        if (number.matches("(?i)[+-]?inf(inity)?")) {
+            return number.startsWith("-") ? "-Inf" : "+Inf";
+        }
+        double value = DECIMAL.matcher(number).matches() ? Double.parseDouble(number) : Double.NaN;
+        if (!Double.isFinite(value)) {
+            return number;
+        }
+        BigDecimal shortest = new BigDecimal(Numbers.plain(value)).stripTrailingZeros();
+        int exponent = shortest.precision() - shortest.scale() - 1;
+        if (exponent >= -4 && exponent < 6) {
+            return shortest.toPlainString() + (shortest.scale() > 0 ? "" : ".0");
+        }
+        return shortest.movePointLeft(exponent).stripTrailingZeros().toPlainString()
+                + String.format(Locale.ROOT, "e%+03d", exponent);
     }
 
     /** Reads one label and returns the place of the next. */

@@ -3,6 +3,8 @@ package io.windlass.metrics.promql;
 import com.google.re2j.Pattern;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /** Regular expressions in the syntax of Go. Errors are {@link QueryException}s. */
 public final class Regex {
@@ -55,6 +57,29 @@ public final class Regex {
             }
         }
         return size * (STATE_BYTES + GROUP_BYTES * groups);
+    }
+
+    /** An expression that matches whole texts. Thread-safe. */
+    public static final class Anchored {
+        private final Pattern pattern;
+
+        /** {@code memory} counts its bytes. */
+        public Anchored(String expression, LongConsumer memory) {
+            this.pattern = Matcher.pattern(expression, true, memory);
+        }
+
+        public boolean matches(String text) {
+            return pattern.matches(text);
+        }
+
+        /** {@code template} with the groups of the match, as {@code $1}; empty without one. */
+        public Optional<String> expand(String text, String template) {
+            com.google.re2j.Matcher found = pattern.matcher(text);
+            SampleBudget budget = new SampleBudget(RESULT_SAMPLES);
+            return found.matches()
+                    ? Optional.of(LabelFunctions.expand(template, found, pattern, budget))
+                    : Optional.empty();
+        }
     }
 
     /** Whether {@code expression} matches a part of {@code text}. */

@@ -47,6 +47,7 @@ public final class LeaderScrapes {
         if (!nodes.isLeading()) {
             scrapes.handOver();
         }
+        scrapes.discover();
         for (int tenant : scrapes.tenants()) {
             if (System.nanoTime() - toldAt.getOrDefault(tenant, 0L) > SILENT_NANOS) {
                 told(tenant, notes.all(tenant));

@@ -3,13 +3,19 @@ package io.windlass.metrics.scrape;
 import io.windlass.metrics.ingest.Exposition;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.scrape.job.Limits;
+import io.windlass.metrics.scrape.job.ScrapeOptions;
+import io.windlass.metrics.scrape.job.Target;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.WireException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -19,20 +25,33 @@ import java.util.Map;
 public final class Scrape {
     private static final double STALE = Double.longBitsToDouble(Series.STALE);
     private static final int SERIES_MAX = 200_000;
+    private static final long RELABEL_NANOS = 30_000_000_000L;
+    private static final byte[] DROPPED = {};
 
     /** The memory of a known series beside its text and its key. */
     private static final int KNOWN_BYTES = 128;
 
+    /** The memory of a sample until its page has been read to the end. */
+    private static final int SAMPLE_BYTES = 40;
+
+    private static final int SAMPLES_AT_ONCE = 1_024;
     private static final double MILLIS = 1_000;
 
-    private final Target target;
     private final MetricMetadata metadata;
+    private volatile Target target;
+    private ScrapeOptions keyedBy;
     private Map<String, Known> known = new HashMap<>();
+
+    /** The series that earlier options made; they end unless the next page has them. */
+    private Map<String, Known> former = Map.of();
+
+    private Counts counts = new Counts();
     private int round;
     private boolean isEnded;
 
     Scrape(Target target, MetricMetadata metadata) {
         this.target = target;
+        this.keyedBy = target.options();
         this.metadata = metadata;
     }
 
@@ -41,17 +60,44 @@ public final class Scrape {
         private final byte[] key;
         private int round;
 
+        /** Whether it gets a stale marker when it ends. */
+        private boolean isTracked;
+
         Known(byte[] key) {
             this.key = key;
         }
     }
 
+    /** The figures of one scrape. */
+    private static final class Counts {
+        private int scraped;
+        private int kept;
+        private int added;
+        private int bytes;
+    }
+
+    private record Sample(Known series, boolean isTracked, long timeMillis, double value) {}
+
     /**
      * The text of a target.
      *
      * @param type its header {@code Content-Type}
+     * @param bytes its length before it was decoded
      */
-    public record Page(String text, String type) {}
+    public record Page(String text, String type, int bytes) {
+        public Page(String text, String type) {
+            this(text, type, text.length());
+        }
+    }
+
+    Target target() {
+        return target;
+    }
+
+    /** Goes on with other options; the labels and the address are the same. Any thread. */
+    void change(Target changed) {
+        target = changed;
+    }
 
     /**
      * Keeps the samples of a scrape.
@@ -59,6 +105,7 @@ public final class Scrape {
      * @param startMillis the time of samples that have none
      * @param arrival counts its samples until they are stored
      * @throws WireException if the page cannot be read; none of its samples are kept
+     * @throws QueryException if it breaks a rule of the job; none are kept either
      */
     synchronized void succeeded(
             SampleStore store, Page page, long startMillis, long tookMillis, Arrival arrival) {
@@ -68,56 +115,53 @@ public final class Scrape {
         if (!target.isOwn()) {
             store.checkRoom();
         }
+        ScrapeOptions options = target.options();
+        if (!options.equals(keyedBy)) {
+            keyedBy = options;
+            former = known;
+            known = new HashMap<>();
+        }
         round++;
+        counts.bytes = page.bytes();
+        PageReader reader = new PageReader(store, startMillis, arrival);
+        new Exposition(page.text(), page.type(), reader).read();
+        if (Limits.exceeds(counts.kept, options.limits().samples())) {
+            throw new WireException("sample limit exceeded");
+        }
         SampleBatch batch = batch(store, arrival);
-        int before = known.size();
-        int[] samples = {0};
-        new Exposition(
-                        page.text(),
-                        page.type(),
-                        new Exposition.Reader() {
-                            @Override
-                            public void sample(String series, double value, long timeMillis) {
-                                samples[0]++;
-                                byte[] key = key(series, store);
-                                batch.series(key, 0, key.length);
-                                batch.add(timeMillis < 0 ? startMillis : timeMillis, value);
-                            }
-
-                            @Override
-                            public void about(String metric, String what, String words) {
-                                describe(metric, what, words);
-                            }
-                        })
-                .read();
-        int added = known.size() - before;
+        for (Sample sample : reader.samples) {
+            batch.series(sample.series.key, 0, sample.series.key.length);
+            batch.add(sample.timeMillis, sample.value);
+        }
+        reader.samples.forEach(sample -> sample.series.isTracked = sample.isTracked);
         end(store, batch, startMillis);
-        report(batch, startMillis, 1, tookMillis / MILLIS, samples[0], added);
-        SampleBatch.Outcome outcome = store.add(batch);
-        if (outcome.refused() > 0) {
+        report(batch, startMillis, 1, tookMillis);
+        if (store.add(batch).refused() > 0) {
             throw new WireException(store.cardinality().refusal());
         }
     }
 
     /** Ends all series of a target that does not answer. */
     synchronized void failed(SampleStore store, long startMillis, long tookMillis) {
-        if (isEnded) {
-            return;
+        if (!isEnded) {
+            endAll(store, startMillis, 0, tookMillis);
         }
-        round++;
-        SampleBatch batch = batch(store, Arrival.uncounted());
-        end(store, batch, startMillis);
-        report(batch, startMillis, 0, tookMillis / MILLIS, 0, 0);
-        store.add(batch);
     }
 
     /** Ends all series, those about the target too; a scrape that ends later keeps nothing. */
     synchronized void ended(SampleStore store, long timeMillis) {
         isEnded = true;
+        if (round > 0) {
+            endAll(store, timeMillis, STALE, 0);
+        }
+    }
+
+    private void endAll(SampleStore store, long timeMillis, double up, long tookMillis) {
         round++;
+        counts.added = 0;
         SampleBatch batch = batch(store, Arrival.uncounted());
         end(store, batch, timeMillis);
-        report(batch, timeMillis, STALE, STALE, STALE, STALE);
+        report(batch, timeMillis, up, tookMillis);
         store.add(batch);
     }
 
@@ -125,7 +169,9 @@ public final class Scrape {
     synchronized void handedOver(SampleStore store) {
         isEnded = true;
         known.forEach((series, one) -> store.countCache(-bytes(series, one), target.isOwn()));
+        former.forEach((series, one) -> store.countCache(-bytes(series, one), target.isOwn()));
         known = new HashMap<>();
+        former = Map.of();
     }
 
     private SampleBatch batch(SampleStore store, Arrival arrival) {
@@ -136,83 +182,126 @@ public final class Scrape {
         return (long) KNOWN_BYTES + series.length() + one.key.length;
     }
 
-    private byte[] key(String series, SampleStore store) {
-        Known one = known.get(series);
-        if (one == null) {
-            if (known.size() >= SERIES_MAX) {
+    /** Collects the samples of a page, so that one that fails makes no series in the store. */
+    private final class PageReader implements Exposition.Reader {
+        private final List<Sample> samples = new ArrayList<>();
+        private final long startNanos = System.nanoTime();
+        private final SampleStore store;
+        private final long startMillis;
+        private final Arrival arrival;
+        private String type = "";
+
+        PageReader(SampleStore store, long startMillis, Arrival arrival) {
+            this.store = store;
+            this.startMillis = startMillis;
+            this.arrival = target.isOwn() ? Arrival.uncounted() : arrival;
+        }
+
+        @Override
+        public void sample(String series, double value, long timeMillis) {
+            counts.scraped++;
+            Known one = known.get(series);
+            one = one == null ? learn(series) : one;
+            one.round = round;
+            if (one.key.length == 0) {
+                return;
+            }
+            if (counts.kept++ % SAMPLES_AT_ONCE == 0) {
+                arrival.take(SAMPLE_BYTES * SAMPLES_AT_ONCE);
+            }
+            if (counts.kept > SERIES_MAX) {
                 throw new WireException("the target has more than " + SERIES_MAX + " series");
             }
-            one = new Known(SampleBatch.key(merged(Exposition.labels(series))));
+            boolean hasTime = timeMillis >= 0 && keyedBy.honorsTimestamps();
+            boolean isTracked = !hasTime || keyedBy.tracksTimestamps();
+            samples.add(new Sample(one, isTracked, hasTime ? timeMillis : startMillis, value));
+        }
+
+        private Known learn(String series) {
+            if (System.nanoTime() - startNanos > RELABEL_NANOS) {
+                throw new WireException("relabeling the page takes more than 30 seconds");
+            }
+            Map<String, String> scraped = Exposition.written(series);
+            Exposition.normalize(type, scraped);
+            Known one =
+                    new Known(
+                            keyedBy.stored(scraped, target.labels())
+                                    .map(SampleBatch::key)
+                                    .orElse(DROPPED));
+            Known before = former.get(series);
+            if (before != null && Arrays.equals(before.key, one.key)) {
+                known.put(series, former.remove(series));
+                return before;
+            }
             store.countCache(bytes(series, one), target.isOwn());
             known.put(series, one);
+            counts.added += one.key.length > 0 ? 1 : 0;
+            return one;
         }
-        one.round = round;
-        return one.key;
-    }
 
-    /** The labels of the target win; those of the series are kept as {@code exported_...}. */
-    private Labels merged(Labels own) {
-        Map<String, String> merged = own.asMap();
-        target.labels()
-                .asMap()
-                .forEach(
-                        (name, value) -> {
-                            String replaced = merged.put(name, value);
-                            if (replaced != null) {
-                                merged.put("exported_" + name, replaced);
-                            }
-                        });
-        return Labels.of(merged);
-    }
-
-    private void end(SampleStore store, SampleBatch batch, long timeMillis) {
-        for (Iterator<Map.Entry<String, Known>> all = known.entrySet().iterator();
-                all.hasNext(); ) {
-            Map.Entry<String, Known> entry = all.next();
-            Known one = entry.getValue();
-            if (one.round != round) {
-                batch.series(one.key, 0, one.key.length);
-                batch.add(timeMillis, STALE);
-                store.countCache(-bytes(entry.getKey(), one), target.isOwn());
-                all.remove();
+        @Override
+        public void about(String metric, String what, String words) {
+            MetricMetadata.Entry old = metadata.find(target.tenant(), metric);
+            if (what.equals("TYPE")) {
+                type = words.equals("untyped") ? "unknown" : words;
+                metadata.put(
+                        target.tenant(),
+                        metric,
+                        new MetricMetadata.Entry(type, old.help(), old.unit()));
+            } else if (what.equals("HELP")) {
+                metadata.put(
+                        target.tenant(),
+                        metric,
+                        new MetricMetadata.Entry(old.type(), words, old.unit()));
             }
         }
+    }
+
+    /** A marker follows the samples, which win if another line has made the same series. */
+    private void end(SampleStore store, SampleBatch batch, long timeMillis) {
+        former.forEach((series, one) -> end(store, batch, series, one, timeMillis));
+        former = Map.of();
+        known.entrySet()
+                .removeIf(
+                        entry -> {
+                            boolean isGone = entry.getValue().round != round;
+                            if (isGone) {
+                                end(store, batch, entry.getKey(), entry.getValue(), timeMillis);
+                            }
+                            return isGone;
+                        });
         if (known.isEmpty()) {
             // A hash table never shrinks.
             known = new HashMap<>();
         }
     }
 
-    private void report(
-            SampleBatch batch, long time, double up, double seconds, double samples, double added) {
-        report(batch, "up", time, up);
-        report(batch, "scrape_duration_seconds", time, seconds);
-        report(batch, "scrape_samples_scraped", time, samples);
-        report(batch, "scrape_samples_post_metric_relabeling", time, samples);
-        report(batch, "scrape_series_added", time, added);
-    }
-
-    private void report(SampleBatch batch, String name, long time, double value) {
-        batch.series(target.labels().with(Labels.METRIC, name));
-        batch.add(time, value);
-    }
-
-    private void describe(String metric, String what, String words) {
-        MetricMetadata.Entry entry = metadata.find(target.tenant(), metric);
-        switch (what) {
-            case "TYPE" ->
-                    metadata.put(
-                            target.tenant(),
-                            metric,
-                            new MetricMetadata.Entry(words, entry.help(), entry.unit()));
-            case "HELP" ->
-                    metadata.put(
-                            target.tenant(),
-                            metric,
-                            new MetricMetadata.Entry(entry.type(), words, entry.unit()));
-            default -> {
-                // Units are part of the names.
-            }
+    private void end(SampleStore store, SampleBatch batch, String series, Known one, long time) {
+        if (one.isTracked) {
+            batch.series(one.key, 0, one.key.length);
+            batch.add(time, STALE);
         }
+        store.countCache(-bytes(series, one), target.isOwn());
+    }
+
+    /** Adds the series about the scrape; all are stale markers if {@code up} is one. */
+    private void report(SampleBatch batch, long time, double up, long tookMillis) {
+        Map<String, Number> figures = new HashMap<>();
+        figures.put("up", up);
+        figures.put("scrape_duration_seconds", tookMillis / MILLIS);
+        figures.put("scrape_samples_scraped", counts.scraped);
+        figures.put("scrape_samples_post_metric_relabeling", counts.kept);
+        figures.put("scrape_series_added", counts.added);
+        if (target.options().hasExtras()) {
+            figures.put("scrape_timeout_seconds", target.timeoutMillis() / MILLIS);
+            figures.put("scrape_sample_limit", target.options().limits().samples());
+            figures.put("scrape_body_size_bytes", counts.bytes);
+        }
+        figures.forEach(
+                (name, value) -> {
+                    batch.series(target.labels().with(Labels.METRIC, name));
+                    batch.add(time, Series.isStale(up) ? STALE : value.doubleValue());
+                });
+        counts = new Counts();
     }
 }

@@ -5,6 +5,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.windlass.metrics.ingest.MetricMetadata;
+import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.scrape.job.Target;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.NoRoomException;
 import io.windlass.metrics.tsdb.SampleStore;
@@ -22,11 +24,15 @@ public final class Scraper {
     /** A scrape that starts within this tolerance gets its scheduled timestamp. */
     private static final long LATE_MILLIS = 20;
 
+    /** Takes the offsets of targets with similar labels apart. */
+    private static final long SPREAD = 0x9E37_79B9L;
+
     private final Surroundings around;
-    private final Target target;
     private final Fetch fetch;
     private final Scrape scrape;
     private boolean isStopped;
+    private long timer = -1;
+    private long lastDue;
     private volatile State state = new State("unknown", "", 0, 0);
 
     /**
@@ -47,7 +53,7 @@ public final class Scraper {
     /** Gets the page of a target. */
     public interface Fetch {
         /** Gets the page, whose memory counts in {@code arrival}. */
-        Future<Scrape.Page> page(Arrival arrival);
+        Future<Scrape.Page> page(Target target, Arrival arrival);
     }
 
     /**
@@ -60,13 +66,12 @@ public final class Scraper {
 
     Scraper(Surroundings around, Target target, Fetch fetch) {
         this.around = around;
-        this.target = target;
         this.fetch = fetch;
         this.scrape = new Scrape(target, around.metadata());
     }
 
     public Target target() {
-        return target;
+        return scrape.target();
     }
 
     public State state() {
@@ -78,16 +83,37 @@ public final class Scraper {
         around.context().runOnContext(begin -> waitForNext());
     }
 
+    /** Goes on with other options or times; the labels and the address are the same. */
+    void change(Target changed) {
+        boolean isRetimed = changed.intervalMillis() != target().intervalMillis();
+        scrape.change(changed);
+        if (isRetimed) {
+            around.context()
+                    .runOnContext(
+                            now -> {
+                                lastDue = 0;
+                                if (around.vertx().cancelTimer(timer)) {
+                                    waitForNext();
+                                }
+                            });
+        }
+    }
+
     /**
      * Scrapes no more.
      *
      * @param isHandedOver whether another node goes on, so that no series has ended
      */
     void stop(boolean isHandedOver) {
-        around.context().runOnContext(end -> isStopped = true);
+        around.context()
+                .runOnContext(
+                        end -> {
+                            isStopped = true;
+                            around.vertx().cancelTimer(timer);
+                        });
         keep(
                 () -> {
-                    SampleStore store = around.stores().of(target.tenant());
+                    SampleStore store = around.stores().of(target().tenant());
                     if (isHandedOver) {
                         scrape.handedOver(store);
                     } else {
@@ -97,22 +123,26 @@ public final class Scraper {
                 });
     }
 
+    /** A scrape that has lasted into the next interval is followed by another at once. */
     private void waitForNext() {
-        long interval = target.intervalMillis();
-        long offset = Math.floorMod(target.labels().hashCode(), interval);
-        long now = around.clock().getAsLong();
-        long due = Math.floorDiv(now - offset, interval) * interval + offset + interval;
-        around.vertx().setTimer(Math.max(1, due - now), timer -> scrape(due));
-    }
-
-    private void scrape(long due) {
         if (isStopped) {
             return;
         }
+        long interval = target().intervalMillis();
+        long offset = Math.floorMod(target().labels().hashCode() * SPREAD, interval);
+        long now = around.clock().getAsLong();
+        long passed = Math.floorDiv(now - offset, interval) * interval + offset;
+        boolean isInStep = lastDue > 0 && lastDue <= now + interval;
+        long due = isInStep ? Math.max(passed, lastDue + interval) : passed + interval;
+        lastDue = due;
+        timer = around.vertx().setTimer(Math.max(1, due - now), fired -> scrape(due));
+    }
+
+    private void scrape(long due) {
         long now = around.clock().getAsLong();
         long start = Math.abs(now - due) <= LATE_MILLIS ? due : now;
-        Arrival arrival = around.stores().room().arrival(target.tenant());
-        fetch.page(arrival)
+        Arrival arrival = around.stores().room().arrival(target().tenant());
+        fetch.page(target(), arrival)
                 .transform(
                         done -> {
                             long took = around.clock().getAsLong() - now;
@@ -127,17 +157,17 @@ public final class Scraper {
     private Void succeeded(Scrape.Page page, long start, long took, Arrival arrival)
             throws IOException {
         try {
-            scrape.succeeded(around.stores().of(target.tenant()), page, start, took, arrival);
+            scrape.succeeded(around.stores().of(target().tenant()), page, start, took, arrival);
             state = new State("up", "", start, took);
             return null;
-        } catch (WireException | NoRoomException unreadable) {
+        } catch (WireException | NoRoomException | QueryException unreadable) {
             return failed(unreadable, start, took);
         }
     }
 
     private Void failed(Throwable why, long start, long took) throws IOException {
         state = new State("down", String.valueOf(why.getMessage()), start, took);
-        scrape.failed(around.stores().of(target.tenant()), start, took);
+        scrape.failed(around.stores().of(target().tenant()), start, took);
         return null;
     }
 

@@ -4,17 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.windlass.metrics.ingest.MetricMetadata;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.Selectors;
 import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.scrape.job.Jobs;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.WireException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,13 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ScrapeTest {
     private static final long NOW = 1_700_000_000_000L;
-    private static final Labels TARGET = Labels.of("job", "shop", "instance", "a:1");
 
     @TempDir Path directory;
 
     private final Scrape scrape =
             new Scrape(
-                    new Target(0, "http://a:1/metrics", TARGET, 1_000),
+                    Jobs.target("{targets: ['a:1']}"),
                     new MetricMetadata(SampleRoom.unlimited().metadata()));
     private SampleStore store;
 
@@ -99,38 +96,83 @@ class ScrapeTest {
                 values("a{job=\"shop\",exported_job=\"other\",code=\"x\",instance=\"a:1\"}"));
     }
 
-    @Test
-    void aWrongJobIsRefusedWithAReason() {
-        for (String body :
-                List.of(
-                        "",
-                        "[]",
-                        "{}",
-                        "{\"targets\":\"a:1\"}",
-                        "{\"targets\":[\"http://a/metrics\"]}",
-                        "{\"targets\":[\"a:1\"],\"interval_seconds\":0}",
-                        "{\"targets\":[\"a:1\"],\"labels\":{\"a b\":\"c\"}}",
-                        "{\"targets\":[\"a:1\"],\"labels\":{\"a\":1}}",
-                        "{\"targets\":[\"a:1\"],\"target\":1}",
-                        "{\"file\":7}")) {
-            byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-            assertThrows(QueryException.class, () -> ScrapeJob.read(0, "shop", bytes), body);
-        }
+    private void change(String members) {
+        scrape.change(Jobs.target("targets: ['a:1']\n" + members));
     }
 
     @Test
-    void discoveryFilesMayBeYamlAndShapeTheUrl() {
-        String file =
+    void boundsAndQuantilesAreWrittenAsOpenMetricsDoes() throws IOException {
+        page(
+                0,
                 """
-                - targets: [a:1]
-                  labels: {__metrics_path__: /probe, __param_target: b c, __meta_rack: r1}
-                """;
-        ScrapeJob job =
-                ScrapeJob.read(0, "shop", "{\"file\":\"f\"}".getBytes(StandardCharsets.UTF_8));
+                other{le="1"} 1
+                # TYPE h histogram
+                h_bucket{le="0"} 1
+                h_bucket{le="0.00001"} 1
+                h_bucket{le="1.0E-4"} 1
+                h_bucket{le="1"} 1
+                h_bucket{le="2.50"} 1
+                h_bucket{le="100000"} 1
+                h_bucket{le="1048576"} 1
+                h_bucket{le="inf"} 1
+                # TYPE "s.t" summary
+                {"s.t",quantile="1",le="1"} 1
+                """);
 
-        assertEquals(
-                List.of(new Target(0, "http://a:1/probe?target=b+c", TARGET, 15_000)),
-                job.targets(ScrapeJob.groups(file.getBytes(StandardCharsets.UTF_8)).get(0)));
+        for (String bound : "0.0 1e-05 0.0001 1.0 2.5 100000.0 1.048576e+06 +Inf".split(" ", -1)) {
+            assertEquals(List.of("1.0"), values("h_bucket{le=\"" + bound + "\"}"), bound);
+        }
+        assertEquals(List.of("1.0"), values("other{le=\"1\"}"));
+        assertEquals(List.of("1.0"), values("{\"s.t\",quantile=\"1.0\",le=\"1\"}"));
+    }
+
+    @Test
+    void changedRulesEndOnlyTheSeriesThatTheyChange() throws IOException {
+        page(0, "a 1\nb 1\nc 1\n");
+        change(
+                """
+                metric_relabel_configs:
+                  - {source_labels: [__name__], regex: b, action: drop}
+                  - {source_labels: [__name__], regex: c, target_label: __name__, replacement: d}
+                """);
+        page(1, "a 2\nb 2\nc 2\n");
+
+        assertEquals(List.of("1.0", "2.0"), values("a"));
+        assertEquals(List.of("1.0", "stale"), values("b"));
+        assertEquals(List.of("1.0", "stale"), values("c"));
+        assertEquals(List.of("2.0"), values("d"));
+        assertEquals(List.of("3.0", "2.0"), values("scrape_samples_post_metric_relabeling"));
+    }
+
+    @Test
+    void aSeriesGoesOnWhenAnotherLineMakesIt() throws IOException {
+        change("metric_relabel_configs: [{regex: id, action: labeldrop}]");
+        page(0, "a{id=\"1\"} 1\n");
+        page(1, "a{id=\"2\"} 2\n");
+
+        assertEquals(List.of("1.0", "2.0"), values("a"));
+    }
+
+    @Test
+    void aSeriesWithItsOwnTimeEndsOnlyIfTheJobTracksIt() throws IOException {
+        page(0, "a 1 " + (NOW - 5) + "\n");
+        page(1, "");
+        change("track_timestamps_staleness: true");
+        page(2, "b 1 " + NOW + "\n");
+        page(3, "");
+
+        assertEquals(List.of("1.0"), values("a"));
+        assertEquals(List.of("1.0", "stale"), values("b"));
+    }
+
+    @Test
+    void aPageBeyondTheSampleLimitMakesNoSeries() throws IOException {
+        change("sample_limit: 1");
+        assertThrows(WireException.class, () -> page(0, "a 1\nb 1\n"));
+        scrape.failed(store, NOW, 5);
+
+        assertEquals(List.of(), values("{__name__=~\"a|b\"}"));
+        assertEquals(List.of("2.0"), values("scrape_samples_scraped"));
     }
 
     @Test

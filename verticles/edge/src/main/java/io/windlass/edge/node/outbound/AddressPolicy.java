@@ -21,7 +21,7 @@ public record AddressPolicy(List<Network> listed, boolean isLocal) {
                     .toList();
 
     /** The reason why {@code tenant} may not reach {@code address}. */
-    Optional<String> refusal(int tenant, InetAddress address) {
+    public Optional<String> refusal(int tenant, InetAddress address) {
         if (PublicAddress.is(address) || isIn(listed, address)) {
             return Optional.empty();
         }

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The texts of the files that the options of one request name. */
 public final class SecretFiles {
@@ -27,16 +26,7 @@ public final class SecretFiles {
 
     /** Reads the files off the event loop; fails for a tenant other than 0. */
     static Future<SecretFiles> read(Vertx vertx, int tenant, HttpOptions options) {
-        List<String> names =
-                Stream.of(
-                                options.headers().stream().map(HttpOptions.Header::value),
-                                options.login().stream().flatMap(SecretFiles::secrets),
-                                secrets(options.tls()))
-                        .flatMap(some -> some)
-                        .map(Secret::file)
-                        .filter(name -> !name.isEmpty())
-                        .distinct()
-                        .toList();
+        List<String> names = options.files();
         SecretFiles files = new SecretFiles();
         if (names.isEmpty()) {
             return Future.succeededFuture(files);
@@ -69,20 +59,6 @@ public final class SecretFiles {
             texts.put(name, new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip());
         }
         return this;
-    }
-
-    private static Stream<Secret> secrets(HttpOptions.Login login) {
-        if (login instanceof HttpOptions.Basic basic) {
-            return Stream.of(basic.user(), basic.password());
-        }
-        if (login instanceof ClientGrant grant) {
-            return Stream.concat(Stream.of(grant.id(), grant.secret()), secrets(grant.tls()));
-        }
-        return Stream.of(((HttpOptions.Credentials) login).credentials());
-    }
-
-    private static Stream<Secret> secrets(Tls tls) {
-        return Stream.of(tls.authority(), tls.certificate(), tls.key());
     }
 
     String text(Secret secret) {

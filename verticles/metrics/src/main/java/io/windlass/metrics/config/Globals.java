@@ -1,0 +1,28 @@
+package io.windlass.metrics.config;
+
+import java.util.Map;
+import java.util.OptionalLong;
+
+/** The members of {@code global} in a {@code prometheus.yml} that concern rules and alerts. */
+public record Globals(Map<String, String> externalLabels, OptionalLong evaluationIntervalMillis) {
+    /** Those of a tenant that has uploaded no file. */
+    public static final Globals NONE = new Globals(Map.of(), OptionalLong.empty());
+
+    private static final long EVALUATION_MILLIS = 60_000;
+
+    /** Reads them from the section {@code global}. */
+    public static Globals read(Section global) {
+        Map<String, String> labels = global.textsByName("external_labels");
+        labels.values().removeIf(String::isEmpty);
+        long interval =
+                global.duration("evaluation_interval")
+                        .filter(set -> set > 0)
+                        .orElse(EVALUATION_MILLIS);
+        return new Globals(labels, OptionalLong.of(interval));
+    }
+
+    /** Reads them from a whole file that has been accepted. */
+    public static Globals ofFile(String text) {
+        return read(Section.of(Yaml.read(text)).section("global"));
+    }
+}

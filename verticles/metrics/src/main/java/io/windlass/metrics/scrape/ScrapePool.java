@@ -1,0 +1,271 @@
+package io.windlass.metrics.scrape;
+
+import io.vertx.core.Future;
+import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.scrape.Discovery.Found;
+import io.windlass.metrics.scrape.job.Limits;
+import io.windlass.metrics.scrape.job.ScrapeJob;
+import io.windlass.metrics.scrape.job.Target;
+import io.windlass.metrics.scrape.job.TargetGroup;
+import io.windlass.metrics.scrape.job.TargetSource;
+import io.windlass.metrics.tsdb.Arrival;
+import io.windlass.metrics.tsdb.NoRoomException;
+import io.windlass.metrics.tsdb.WireException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The scrapers of one job, and the targets that it has discovered. Any thread but event loops. */
+public final class ScrapePool {
+    private static final Logger LOG = LoggerFactory.getLogger(ScrapePool.class);
+    private static final int DROPPED_MAX = 1_000;
+    private static final int TARGET_BYTES = 512;
+    private static final long RELABEL_NANOS = 30_000_000_000L;
+    private static final long RETRY_NANOS = 10_000_000_000L;
+
+    private final int tenant;
+    private final Shared shared;
+    private final Map<TargetSource, Watch> watches = new LinkedHashMap<>();
+    private final Map<Identity, Scraper> scrapers = new LinkedHashMap<>();
+    private ScrapeJob job;
+    private Arrival memory = Arrival.uncounted();
+    private Selection selection = new Selection();
+    private String shortage = "";
+    private long alignedNanos;
+    private volatile String refusal = "";
+    private volatile Status status;
+
+    /**
+     * The parts that all pools share.
+     *
+     * @param places one for each target that the node may still scrape
+     */
+    record Shared(
+            Scraper.Surroundings around,
+            ScrapeClient client,
+            Discovery discovery,
+            Semaphore places) {}
+
+    /**
+     * The targets of a job.
+     *
+     * @param dropped the discovered labels of the first targets that are not scraped
+     * @param errors why targets may be missing
+     */
+    public record Status(
+            String name,
+            List<Scraper> active,
+            List<Labels> dropped,
+            int droppedCount,
+            List<String> errors) {}
+
+    /** A target that stays the same keeps its scraper, so that its series have no gap. */
+    private record Identity(String address, Labels labels) {}
+
+    /** A source with what it had last. */
+    private static final class Watch {
+        private Found found = Found.NOTHING;
+        private long dueNanos = System.nanoTime();
+        private boolean isReading;
+    }
+
+    /** The result of relabeling all targets. */
+    private static final class Selection {
+        private final Map<Identity, Target> kept = new LinkedHashMap<>();
+        private final List<Labels> dropped = new ArrayList<>();
+        private int droppedCount;
+        private String error = "";
+    }
+
+    ScrapePool(int tenant, ScrapeJob job, Shared shared) {
+        this.tenant = tenant;
+        this.job = job;
+        this.shared = shared;
+        this.status = new Status(job.name(), List.of(), List.of(), 0, List.of());
+    }
+
+    Status status() {
+        return status;
+    }
+
+    /** Scrapes the targets of {@code next}. Sources that stay the same keep what they have. */
+    synchronized void follow(ScrapeJob next) {
+        job = next;
+        watches.keySet().retainAll(next.sources());
+        next.sources().forEach(source -> watches.computeIfAbsent(source, first -> new Watch()));
+        align();
+        discover();
+    }
+
+    /**
+     * Scrapes no more.
+     *
+     * @param isHandedOver whether another node goes on, so that no series has ended
+     */
+    synchronized void stop(boolean isHandedOver) {
+        watches.clear();
+        scrapers.values().forEach(scraper -> scraper.stop(isHandedOver));
+        shared.places().release(scrapers.size());
+        scrapers.clear();
+        shortage = "";
+        memory.close();
+    }
+
+    /** Reads the sources that are due, and tries again what found no room. */
+    synchronized void discover() {
+        long now = System.nanoTime();
+        if (!shortage.isEmpty() && now - alignedNanos > RETRY_NANOS) {
+            align();
+        }
+        watches.forEach(
+                (source, watch) -> {
+                    if (!watch.isReading && now - watch.dueNanos >= 0) {
+                        watch.isReading = true;
+                        watch.dueNanos =
+                                now + TimeUnit.MILLISECONDS.toNanos(source.refreshMillis());
+                        read(source, watch);
+                    }
+                });
+    }
+
+    private void read(TargetSource source, Watch watch) {
+        Scraper.Surroundings around = shared.around();
+        Arrival arrival = around.stores().room().arrival(tenant);
+        shared.discovery()
+                .read(tenant, source, watch.found, arrival)
+                .compose(found -> around.workers().executeBlocking(() -> take(watch, found), false))
+                .onComplete(done -> arrival.close());
+    }
+
+    private synchronized Void take(Watch watch, Found found) {
+        watch.isReading = false;
+        Found before = watch.found;
+        if (watches.containsValue(watch) && !found.equals(before)) {
+            watch.found = found;
+            if (!found.parts().equals(before.parts()) && !align()) {
+                // What has no room is not kept.
+                watch.found = before;
+            }
+            publish();
+        }
+        return null;
+    }
+
+    /** Returns false, and changes nothing, if the targets take too much memory or time. */
+    private boolean align() {
+        alignedNanos = System.nanoTime();
+        Arrival counted = shared.around().stores().room().arrival(tenant);
+        try {
+            selection = select(counted);
+        } catch (WireException | NoRoomException tooMany) {
+            counted.close();
+            shortage = "the targets are not updated: " + tooMany.getMessage();
+            publish();
+            return false;
+        }
+        memory.close();
+        memory = counted;
+        long limit = job.rules().options().limits().targets();
+        int count = selection.kept.size();
+        refusal =
+                Limits.exceeds(count, limit)
+                        ? "target_limit exceeded (" + count + " targets, limit " + limit + ")"
+                        : "";
+        scrape(selection.kept);
+        publish();
+        return true;
+    }
+
+    private Selection select(Arrival counted) {
+        List<TargetGroup> groups = new ArrayList<>(job.groups());
+        for (Watch watch : watches.values()) {
+            watch.found.parts().values().forEach(part -> groups.addAll(part.groups()));
+        }
+        Selection next = new Selection();
+        for (TargetGroup group : groups) {
+            counted.take(group.bytes());
+            for (String address : group.targets()) {
+                if (System.nanoTime() - alignedNanos > RELABEL_NANOS) {
+                    throw new WireException("relabeling them takes more than 30 seconds");
+                }
+                select(job.rules().discovered(address, group), next, counted);
+            }
+        }
+        return next;
+    }
+
+    private void select(Labels discovered, Selection into, Arrival counted) {
+        Optional<Target> kept = Optional.empty();
+        try {
+            kept = job.rules().target(tenant, discovered);
+        } catch (QueryException wrong) {
+            into.error = "a target is dropped: " + wrong.getMessage();
+        }
+        if (kept.isPresent()) {
+            Target target = kept.get();
+            counted.take(
+                    (long) TARGET_BYTES
+                            + discovered.bytes()
+                            + target.labels().bytes()
+                            + target.address().length());
+            into.kept.putIfAbsent(new Identity(target.address(), target.labels()), target);
+            return;
+        }
+        into.droppedCount++;
+        if (into.droppedCount <= DROPPED_MAX
+                && !Limits.exceeds(into.droppedCount, job.rules().options().limits().dropped())) {
+            counted.take(discovered.bytes());
+            into.dropped.add(discovered);
+        }
+    }
+
+    private void scrape(Map<Identity, Target> wanted) {
+        for (Identity known : List.copyOf(scrapers.keySet())) {
+            if (!wanted.containsKey(known)) {
+                scrapers.remove(known).stop(false);
+                shared.places().release();
+            }
+        }
+        shortage = "";
+        wanted.forEach(
+                (identity, target) -> {
+                    if (scrapers.containsKey(identity)) {
+                        scrapers.get(identity).change(target);
+                    } else if (shared.places().tryAcquire()) {
+                        Scraper scraper = new Scraper(shared.around(), target, this::page);
+                        scrapers.put(identity, scraper);
+                        scraper.start();
+                    } else {
+                        shortage = "targets wait: a node scrapes " + Scrapes.TARGETS_MAX;
+                    }
+                });
+    }
+
+    private Future<Scrape.Page> page(Target target, Arrival arrival) {
+        String why = refusal;
+        return why.isEmpty() ? shared.client().metrics(target, arrival) : Future.failedFuture(why);
+    }
+
+    private void publish() {
+        List<String> errors = new ArrayList<>(List.of(shortage, selection.error));
+        watches.values().forEach(watch -> errors.add(watch.found.error()));
+        errors.removeIf(String::isEmpty);
+        errors.stream()
+                .filter(error -> !status.errors().contains(error))
+                .forEach(error -> LOG.warn("scrape job {}: {}", job.name(), error));
+        status =
+                new Status(
+                        job.name(),
+                        List.copyOf(scrapers.values()),
+                        selection.dropped,
+                        selection.droppedCount,
+                        errors);
+    }
+}

@@ -1,0 +1,101 @@
+package io.windlass.metrics.scrape.job;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.metrics.config.Globals;
+import io.windlass.metrics.config.Section;
+import io.windlass.metrics.promql.QueryException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+
+/**
+ * A whole {@code prometheus.yml}.
+ *
+ * @param file as it is written, with its warnings and its unsupported members
+ */
+public record PrometheusConfig(List<ScrapeJob> jobs, Section file) {
+    private static final int JOBS_MAX = 1_000;
+
+    /** The members that change nothing of what is collected, with what takes their place. */
+    private static final Map<String, String> ELSEWHERE =
+            new TreeMap<>(
+                    Map.of(
+                            "rule_files",
+                            "upload each file with PUT /v1/alert-rules/NAME",
+                            "alerting",
+                            "the node routes alerts itself, and does not relabel them: upload"
+                                    + " alertmanager.yml with PUT /v1/alertmanager-config, or hand"
+                                    + " over to Alertmanager with a receiver",
+                            "remote_write",
+                            "forwarding is a setting of the node: set metrics.forward.url",
+                            "remote_read",
+                            "queries read only the samples of this store: copy others with"
+                                    + " windlass import",
+                            "storage",
+                            "late samples are always taken; set the retention with PUT"
+                                    + " /v1/retention",
+                            "tracing",
+                            "the node sends no traces",
+                            "runtime",
+                            "it tunes Go: memory.parts divides the heap"));
+
+    /**
+     * Reads a file. It notes unsupported members and leaves them out.
+     *
+     * @param memory counts the bytes of its regular expressions
+     * @throws QueryException if a value is wrong
+     */
+    public static PrometheusConfig read(JsonNode tree, LongConsumer memory) {
+        if (!tree.isObject()) {
+            throw QueryException.badData("the body has to be a prometheus.yml, as YAML or JSON");
+        }
+        Section file = Section.of(tree);
+        JobDefaults global = global(file.section("global"));
+        List<ScrapeJob> jobs = new ArrayList<>();
+        Set<String> names = new HashSet<>();
+        for (Section job : file.sections("scrape_configs")) {
+            String name = job.text("job_name").orElse("");
+            if (name.isBlank() || !names.add(name)) {
+                throw job.invalid("job_name", "each job needs a name of its own");
+            }
+            if (names.size() > JOBS_MAX) {
+                throw file.invalid("scrape_configs", "it may have " + JOBS_MAX + " jobs");
+            }
+            jobs.add(ScrapeJob.read(name, job, global, ShortForm.NONE, memory));
+        }
+        ELSEWHERE.forEach(
+                (name, instead) -> {
+                    if (file.has(name)) {
+                        file.ignore(name, instead);
+                    }
+                });
+        if (file.has("scrape_config_files")) {
+            file.unsupported("scrape_config_files", "put their jobs into scrape_configs");
+        }
+        if (file.has("otlp")) {
+            file.unsupported("otlp", "OTLP has no options: set the attributes in the collector");
+        }
+        file.end();
+        return new PrometheusConfig(jobs, file);
+    }
+
+    private static JobDefaults global(Section global) {
+        JobDefaults defaults = JobDefaults.OF_FILES.with(global);
+        if (Globals.read(global).externalLabels().values().stream()
+                .anyMatch(value -> value.contains("$"))) {
+            global.warn("external_labels", "variables are not expanded: write their values");
+        }
+        if (global.duration("rule_query_offset").orElse(0L) > 0) {
+            global.warn("rule_query_offset", "it does not apply: rules query the present");
+        }
+        if (global.has("query_log_file")) {
+            global.warn("query_log_file", "queries are not logged");
+        }
+        global.end();
+        return defaults;
+    }
+}

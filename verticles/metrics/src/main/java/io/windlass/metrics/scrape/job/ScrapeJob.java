@@ -1,0 +1,172 @@
+package io.windlass.metrics.scrape.job;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Secrets;
+import io.windlass.metrics.config.Section;
+import io.windlass.metrics.config.Yaml;
+import io.windlass.metrics.promql.Durations;
+import io.windlass.metrics.promql.QueryException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+
+/**
+ * The targets that are scraped together, and how. Errors are {@link QueryException}s.
+ *
+ * @param groups the targets that it names itself
+ * @param config what a client has sent, with the warnings about it
+ */
+public record ScrapeJob(
+        List<TargetGroup> groups,
+        List<TargetSource> sources,
+        TargetRules rules,
+        long intervalMillis,
+        Section config) {
+    private static final long CHECK_NANOS = 10_000_000_000L;
+
+    /** Parses YAML or JSON. */
+    public static JsonNode tree(byte[] bytes) {
+        return parse(bytes, Yaml::read);
+    }
+
+    /** Parses what a client has sent; a member that comes twice is refused. */
+    public static JsonNode sent(byte[] bytes) {
+        return parse(bytes, Yaml::readStrictly);
+    }
+
+    private static JsonNode parse(byte[] bytes, Function<String, JsonNode> parser) {
+        try {
+            return parser.apply(new String(bytes, StandardCharsets.UTF_8));
+        } catch (AlertingException malformed) {
+            throw QueryException.badData(malformed.getMessage());
+        }
+    }
+
+    /**
+     * Reads a single job: a {@code scrape_config}, the short form, or a mix of both.
+     *
+     * @param memory counts the bytes of its regular expressions
+     */
+    public static ScrapeJob read(String name, JsonNode body, LongConsumer memory) {
+        // A job that is cut out of a file begins with a dash.
+        Section job = Section.of(body.isArray() && body.size() == 1 ? body.get(0) : body);
+        ShortForm form = ShortForm.read(job);
+        if (!form.isUsed()
+                && job.names().stream().noneMatch(one -> one.matches("(static|.*_sd)_configs"))) {
+            throw QueryException.badData(
+                    "name targets, as [\"127.0.0.1:9100\"], a file or http address that has them,"
+                            + " static_configs, or file_sd_configs, http_sd_configs or"
+                            + " dns_sd_configs");
+        }
+        return read(name, job, JobDefaults.every(form.intervalMillis()), form, memory);
+    }
+
+    static ScrapeJob read(
+            String name, Section job, JobDefaults global, ShortForm form, LongConsumer memory) {
+        JobDefaults own = global.with(job);
+        boolean hasOwnTimes = job.has("scrape_timeout") || job.has("scrape_interval");
+        long timeout = form.isUsed() && !hasOwnTimes ? global.timeoutMillis() : own.timeoutMillis();
+        Map<String, List<String>> parameters = parameters(job.section("params"));
+        Map<String, String> usual = new TreeMap<>();
+        usual.put("job", job.has("job_name") ? job.text("job_name").orElseThrow() : name);
+        usual.put(TargetRules.SCHEME, scheme(job));
+        usual.put(TargetRules.PATH, job.text("metrics_path").orElse("/metrics"));
+        usual.put(TargetRules.INTERVAL, Durations.text(own.intervalMillis()));
+        usual.put(TargetRules.TIMEOUT, Durations.text(timeout));
+        parameters.forEach(
+                (key, values) ->
+                        values.stream()
+                                .limit(1)
+                                .forEach(first -> usual.put(TargetRules.PARAMETER + key, first)));
+        usual.putAll(form.labels());
+        TargetRules rules =
+                new TargetRules(
+                        name,
+                        usual,
+                        parameters,
+                        Relabeling.read(job, "relabel_configs", memory),
+                        ScrapeOptions.read(job, own, memory),
+                        form.isUsed());
+        List<TargetGroup> groups = new ArrayList<>(form.groups());
+        for (Section group : job.sections("static_configs")) {
+            groups.add(new TargetGroup(group.texts("targets"), group.textsByName("labels")));
+            group.end();
+        }
+        List<TargetSource> sources = new ArrayList<>(form.sources());
+        sources.addAll(TargetSource.read(job));
+        job.end();
+        return new ScrapeJob(groups, sources, rules, own.intervalMillis(), job);
+    }
+
+    private static String scheme(Section job) {
+        String scheme = job.text("scheme").orElse("http");
+        if (!scheme.equals("http") && !scheme.equals("https")) {
+            throw job.invalid("scheme", "it has to be http or https");
+        }
+        return scheme;
+    }
+
+    private static Map<String, List<String>> parameters(Section all) {
+        Map<String, List<String>> parameters = new TreeMap<>();
+        for (String name : all.names()) {
+            parameters.put(name, all.texts(name));
+            if (parameters.get(name).contains(Secrets.MASK)) {
+                throw all.invalid(name, "it is masked as " + Secrets.MASK + ": send the real one");
+            }
+        }
+        return parameters;
+    }
+
+    /** Refuses jobs with a target of their own that could never be scraped. */
+    public static void checkTargets(List<ScrapeJob> jobs) {
+        long start = System.nanoTime();
+        for (ScrapeJob job : jobs) {
+            for (TargetGroup group : job.groups) {
+                group.targets().forEach(address -> job.check(address, group, start));
+            }
+        }
+    }
+
+    private void check(String address, TargetGroup group, long startNanos) {
+        try {
+            rules.target(0, rules.discovered(address, group));
+            if (System.nanoTime() - startNanos > CHECK_NANOS) {
+                throw QueryException.badData("relabeling them takes more than 10 seconds");
+            }
+        } catch (QueryException wrong) {
+            throw config.invalid(
+                    rules.isShort() ? "targets" : "static_configs", wrong.getMessage());
+        }
+    }
+
+    public String name() {
+        return rules.pool();
+    }
+
+    /** Whether it has only the members that nodes of every format know, as they take them. */
+    public boolean isShort() {
+        return ShortForm.MEMBERS.containsAll(config.names())
+                && config.node().findValues("scheme").stream().allMatch(JsonNode::isTextual)
+                && config.node().findValues("metrics_path").stream().allMatch(JsonNode::isTextual);
+    }
+
+    /** Whether its requests are made with files of the node. */
+    public boolean hasSecretFiles() {
+        return !rules.options().http().files().isEmpty()
+                || sources.stream()
+                        .anyMatch(
+                                one ->
+                                        one instanceof TargetSource.Listing list
+                                                && !list.http().files().isEmpty());
+    }
+
+    /** Whether it discovers targets in files of the node. */
+    public boolean discoversInFiles() {
+        return sources.stream().anyMatch(TargetSource.LocalFiles.class::isInstance);
+    }
+}

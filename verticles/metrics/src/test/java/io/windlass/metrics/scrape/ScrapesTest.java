@@ -1,0 +1,207 @@
+package io.windlass.metrics.scrape;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.dns.DnsClientOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.windlass.base.client.Await;
+import io.windlass.edge.node.outbound.AddressPolicy;
+import io.windlass.edge.node.outbound.EgressSettings;
+import io.windlass.metrics.ingest.MetricMetadata;
+import io.windlass.metrics.tsdb.SampleStores;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Jobs against an exporter and a name server on the loopback address. */
+class ScrapesTest {
+    private static final int PROBES = 100;
+
+    /** Sends every discovered target to the exporter of the test. */
+    private static final String PROBING =
+            """
+            relabel_configs:
+              - {source_labels: [__address__], target_label: instance}
+              - {regex: '__meta_(.*)', action: labelmap}
+              - {target_label: __address__, replacement: 'EXPORTER'}
+            """;
+
+    private final Vertx vertx = Vertx.vertx();
+    private final List<HttpServerRequest> held = new ArrayList<>();
+    @TempDir private Path directory;
+    private SampleStores stores;
+    private Scrapes scrapes;
+    private String exporter;
+
+    @BeforeEach
+    void start() throws IOException {
+        stores = new SampleStores(directory.resolve("samples"), 10_000, System::currentTimeMillis);
+        var server = vertx.createHttpServer().requestHandler(this::serve);
+        exporter = "127.0.0.1:" + server.listen(0, "127.0.0.1").await().actualPort();
+        Context context = vertx.getOrCreateContext();
+        AddressPolicy policy = new AddressPolicy(List.of(), false);
+        DnsClientOptions names =
+                new DnsClientOptions().setHost("127.0.0.1").setPort(NameServer.start(vertx));
+        Path search = Files.writeString(directory.resolve("resolv.conf"), "search lan test\n");
+        scrapes =
+                new Scrapes(
+                        new Scraper.Surroundings(
+                                vertx,
+                                context,
+                                vertx.createSharedWorkerExecutor("scrapes", 2),
+                                stores,
+                                new MetricMetadata(stores.room().metadata()),
+                                System::currentTimeMillis),
+                        new ScrapeClient(vertx, context, EgressSettings.of(policy), false),
+                        new DnsDiscovery(vertx, policy, names, search));
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        vertx.close().await();
+        stores.close();
+    }
+
+    private void serve(HttpServerRequest request) {
+        if (request.path().equals("/metrics")) {
+            request.response().end("a 1\n");
+        } else if (request.path().equals("/probe")) {
+            // No probe is answered until all of them are under way.
+            held.add(request);
+            request.connection().closeHandler(closed -> held.remove(request));
+            if (held.size() >= PROBES
+                    && "10".equals(request.getHeader("X-Prometheus-Scrape-Timeout-Seconds"))) {
+                held.forEach(one -> one.response().end("probe_success 1\n"));
+                held.clear();
+            }
+        }
+    }
+
+    private void follow(int tenant, String job) {
+        scrapes.follow(tenant, Map.of("shop", job.replace("EXPORTER", exporter)));
+    }
+
+    private ScrapePool.Status pool(int tenant) {
+        scrapes.discover();
+        return scrapes.pools(tenant).get(0);
+    }
+
+    private void await(int tenant, Function<Scraper, String> shown, List<String> expected) {
+        Await.untilAsserted(
+                () ->
+                        assertEquals(
+                                expected,
+                                pool(tenant).active().stream().map(shown).sorted().toList()));
+    }
+
+    private static Function<Scraper, String> label(String name) {
+        return scraper -> scraper.target().labels().get(name);
+    }
+
+    @Test
+    void allProbesOfOneExporterRunSideBySide() {
+        List<String> probes = IntStream.range(0, PROBES).mapToObj(i -> "switch" + i).toList();
+
+        follow(0, "targets: " + probes + "\nmetrics_path: /probe\ninterval_seconds: 1\n" + PROBING);
+
+        await(0, one -> one.state().health(), probes.stream().map(any -> "up").toList());
+    }
+
+    @Test
+    void aTargetThatNeverAnswersIsDownAfterItsTimeOut() {
+        follow(0, "{targets: ['EXPORTER'], metrics_path: /never, scrape_interval: 100ms}");
+
+        await(0, one -> one.state().error(), List.of("the time-out of 100ms has passed"));
+    }
+
+    @Test
+    void aChangedJobKeepsItsScrapersAndItsIntervalCountsAtOnce() {
+        follow(0, "{targets: ['EXPORTER'], scrape_interval: 1y}");
+        Scraper first = pool(0).active().get(0);
+
+        follow(0, "{targets: ['EXPORTER'], interval_seconds: 1}");
+
+        assertSame(first, pool(0).active().get(0));
+        await(0, one -> one.state().health(), List.of("up"));
+    }
+
+    @Test
+    void tooManyTargetsAreAllDown() {
+        follow(0, "targets: [a, b]\ntarget_limit: 1\nscrape_interval: 100ms\n" + PROBING);
+
+        String error = "target_limit exceeded (2 targets, limit 1)";
+        await(0, one -> one.state().error(), List.of(error, error));
+    }
+
+    @Test
+    void filesComeAndGoAndABrokenOneKeepsItsTargets() throws IOException {
+        Path first = Files.writeString(directory.resolve("a.yml"), "- targets: [a]");
+        Files.writeString(directory.resolve("other.json"), "[{\"targets\":[\"c\"]}]");
+        String job = "file_sd_configs: [{files: ['%s/*.yml'], refresh_interval: 1ms}]\n";
+        follow(0, job.formatted(directory) + PROBING);
+        await(0, label("filepath"), List.of(first.toString()));
+
+        Files.writeString(first, "- targets: [hush");
+        Files.writeString(directory.resolve("b.yml"), "- targets: [b]");
+        await(0, label("instance"), List.of("a", "b"));
+        String error = Await.until(() -> pool(0).errors(), all -> !all.isEmpty()).get(0);
+        assertTrue(error.startsWith(first + ": ") && !error.contains("hush"), error);
+
+        Files.delete(first);
+        await(0, label("instance"), List.of("b"));
+        follow(2, job.formatted(directory) + PROBING);
+        assertTrue(
+                Await.until(() -> pool(2).errors(), all -> !all.isEmpty())
+                        .get(0)
+                        .endsWith(Scrapes.NO_FILES));
+        assertEquals(List.of(), pool(2).active());
+    }
+
+    @Test
+    void namesGiveTargetsOfEachType() {
+        String names =
+                """
+                dns_sd_configs:
+                  - names: [service]
+                  - {names: [host.test, absent.test], type: A, port: 1}
+                  - {names: [host.test], type: AAAA, port: 2}
+                  - {names: [host.test], type: MX, port: 3}
+                  - {names: [host.test], type: NS, port: 4}
+                """;
+        follow(0, names + PROBING);
+
+        await(
+                0,
+                label("instance"),
+                List.of("127.0.0.1:1", "[::1]:2", "a.test:3", "a.test:4", "a.test:9100"));
+        await(0, label("dns_srv_record_target"), List.of("", "", "", "", "a.test."));
+        Await.until(() -> pool(0).errors().equals(List.of("absent.test: no records")));
+    }
+
+    @Test
+    void anAnswerThatIsTooLongForUdpComesWhole() {
+        follow(0, "dns_sd_configs: [{names: [many.test]}]\n" + PROBING);
+
+        assertEquals(NameServer.MANY, Await.until(() -> pool(0).active().size(), size -> size > 0));
+    }
+
+    @Test
+    void anotherTenantLearnsNoPrivateAddressFromAName() {
+        follow(2, "dns_sd_configs: [{names: [host.test], type: A, port: 1}]\n" + PROBING);
+
+        Await.until(() -> pool(2).errors().equals(List.of("host.test: no records")));
+    }
+}
