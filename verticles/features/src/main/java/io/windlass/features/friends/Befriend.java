@@ -1,5 +1,9 @@
 package io.windlass.features.friends;
 
+import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.Friendship;
+import io.windlass.features.friends.state.Pair;
+import io.windlass.features.friends.state.Precision;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;

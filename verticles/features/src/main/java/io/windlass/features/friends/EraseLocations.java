@@ -1,5 +1,7 @@
 package io.windlass.features.friends;
 
+import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;

@@ -1,5 +1,6 @@
 package io.windlass.features.friends;
 
+import io.windlass.features.friends.state.Precision;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import java.util.Optional;

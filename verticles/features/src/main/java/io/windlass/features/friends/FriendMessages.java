@@ -2,6 +2,7 @@ package io.windlass.features.friends;
 
 import io.windlass.base.geo.Coordinates;
 import io.windlass.base.wire.Timestamps;
+import io.windlass.features.friends.state.Sighting;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import java.util.List;

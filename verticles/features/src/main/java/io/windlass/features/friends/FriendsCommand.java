@@ -1,5 +1,6 @@
 package io.windlass.features.friends;
 
+import io.windlass.features.friends.state.Friends;
 import io.windlass.kernel.record.RecordCommand;
 
 /** The commands of users and friendships. Numbers 0x0401 to 0x047F, never reused. */

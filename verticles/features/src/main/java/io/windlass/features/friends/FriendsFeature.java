@@ -1,5 +1,7 @@
 package io.windlass.features.friends;
 
+import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.Pair;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Errand;
@@ -114,7 +116,9 @@ public final class FriendsFeature implements Feature<Friends>, Signals<Friends> 
 
     @Override
     public List<Command<Friends>> due(Friends committed, long nowNanos) {
-        return List.copyOf(committed.due(nowNanos, DUE_MAX));
+        return committed.due(nowNanos, DUE_MAX).stream()
+                .<Command<Friends>>map(ForgetFriendship::new)
+                .toList();
     }
 
     /** Copies each changed friendship to the second user's partition. */

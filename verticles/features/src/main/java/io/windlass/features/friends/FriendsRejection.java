@@ -1,6 +1,7 @@
 package io.windlass.features.friends;
 
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.effect.Retry;
 
 /** Why a request about users and friends is refused, in order of precedence. None is logged. */
 enum FriendsRejection implements Rejection {

@@ -1,5 +1,8 @@
 package io.windlass.features.friends;
 
+import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.Friendship;
+import io.windlass.features.friends.state.Pair;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;

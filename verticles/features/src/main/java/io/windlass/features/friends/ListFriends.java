@@ -1,5 +1,8 @@
 package io.windlass.features.friends;
 
+import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.Shown;
+import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;

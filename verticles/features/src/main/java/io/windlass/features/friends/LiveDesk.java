@@ -2,6 +2,8 @@ package io.windlass.features.friends;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.friends.state.Sighting;
+import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.signal.LiveClient;
 import io.windlass.kernel.signal.Outbox;

@@ -3,6 +3,7 @@ package io.windlass.features.friends;
 import io.windlass.base.geo.Centre;
 import io.windlass.base.geo.Coordinates;
 import io.windlass.base.wire.Id128;
+import io.windlass.features.friends.state.Sighting;
 import io.windlass.kernel.signal.LiveClient;
 import io.windlass.kernel.signal.SharedMessage;
 import java.util.ArrayList;

@@ -2,6 +2,8 @@ package io.windlass.features.friends;
 
 import io.windlass.base.geo.Coordinates;
 import io.windlass.base.wire.Timestamps;
+import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;

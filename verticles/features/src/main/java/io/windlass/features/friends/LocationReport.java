@@ -1,6 +1,7 @@
 package io.windlass.features.friends;
 
 import io.windlass.base.geo.Coordinates;
+import io.windlass.features.friends.state.Sighting;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.NameHolder;
 import io.windlass.kernel.field.Field;

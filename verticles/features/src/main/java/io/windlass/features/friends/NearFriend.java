@@ -1,5 +1,6 @@
 package io.windlass.features.friends;
 
+import io.windlass.features.friends.state.Sighting;
 import io.windlass.kernel.signal.SharedMessage;
 
 /** A session's state for one friend. Used on the client's event loop. */

@@ -2,6 +2,9 @@ package io.windlass.features.friends;
 
 import io.windlass.base.geo.Coordinates;
 import io.windlass.base.wire.Id128;
+import io.windlass.features.friends.state.Shown;
+import io.windlass.features.friends.state.Sighting;
+import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.locations.Trails;
 import java.util.Iterator;

@@ -2,6 +2,10 @@ package io.windlass.features.friends;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.Friendship;
+import io.windlass.features.friends.state.Pair;
+import io.windlass.features.friends.state.Precision;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.feature.contract.LiveRun;

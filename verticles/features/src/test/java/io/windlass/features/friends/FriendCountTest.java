@@ -2,6 +2,8 @@ package io.windlass.features.friends;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.friends.state.FriendCount;
+import io.windlass.features.friends.state.Friends;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import org.junit.jupiter.api.Test;
 

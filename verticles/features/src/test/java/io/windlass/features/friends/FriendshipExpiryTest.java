@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.friends.state.Friends;
 import io.windlass.kernel.feature.contract.CalledFeature;
+import io.windlass.kernel.rule.Command;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,7 +29,7 @@ class FriendshipExpiryTest {
         befriendUntil("2030-01-01T00:00:00Z");
         friends.live().commitAll();
         Friends committed = friends.feature().state(friends.live().tables().committed());
-        List<FriendsCommand> due = committed.due(Long.MAX_VALUE - 1, 1);
+        List<Command<Friends>> due = friends.feature().due(committed, Long.MAX_VALUE - 1);
         assertEquals(1, due.size());
         // when
         befriendUntil("2040-01-01T00:00:00Z");

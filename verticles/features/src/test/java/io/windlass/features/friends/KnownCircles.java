@@ -1,6 +1,8 @@
 package io.windlass.features.friends;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.friends.state.Circles;
+import io.windlass.features.friends.state.Shown;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

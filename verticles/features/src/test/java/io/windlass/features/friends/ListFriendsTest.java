@@ -3,6 +3,7 @@ package io.windlass.features.friends;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.friends.state.Friends;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import java.util.List;
 import java.util.regex.Pattern;

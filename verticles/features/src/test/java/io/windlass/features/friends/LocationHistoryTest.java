@@ -2,6 +2,8 @@ package io.windlass.features.friends;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.Members;
 import io.windlass.kernel.query.Finding;

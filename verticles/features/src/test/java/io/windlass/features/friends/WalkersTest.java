@@ -2,6 +2,8 @@ package io.windlass.features.friends;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.features.friends.state.Precision;
+import io.windlass.features.friends.state.Sighting;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.windlass.features.friends;
+package io.windlass.features.friends.state;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.Records;
@@ -8,13 +8,12 @@ import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The users of one partition and their friendships. */
-final class Friends {
-    static final List<RowType<?>> TABLES =
+public final class Friends {
+    public static final List<RowType<?>> TABLES =
             List.of(
                     UserProfile.ROWS,
                     Friendship.ROWS,
@@ -31,7 +30,7 @@ final class Friends {
     private final FriendGraph graph = new FriendGraph();
 
     /** Creates the state over {@code source}. Committed erasures are applied to {@code trails}. */
-    Friends(TableSource source, Trails trails) {
+    public Friends(TableSource source, Trails trails) {
         users = UserProfile.ROWS.in(source);
         friendships = source.rows(Friendship.ROWS);
         counts = FriendCount.ROWS.in(source);
@@ -42,51 +41,51 @@ final class Friends {
         source.rows(Erasure.ROWS).follow(new Erasure.Follower(trails));
     }
 
-    Optional<UserProfile> user(UserId id) {
+    public Optional<UserProfile> user(UserId id) {
         return users.find(id);
     }
 
-    Optional<Friendship> friendship(Pair pair) {
+    public Optional<Friendship> friendship(Pair pair) {
         return friendships.find(pair.key());
     }
 
     /** Whether {@code user} has the maximum number of friends. */
-    boolean isFull(Id128 user) {
+    public boolean isFull(Id128 user) {
         return counts.find(user).filter(known -> known.count() >= FriendCount.MAX).isPresent();
     }
 
     /** The committed friendships by user. */
-    FriendGraph graph() {
+    public FriendGraph graph() {
         return graph;
     }
 
     /** Whether the first or the second user has not answered an invitation yet. */
-    boolean isInvited(Pair pair, boolean isFirst) {
+    public boolean isInvited(Pair pair, boolean isFirst) {
         return invitations.count() > 0
                 && invitations.find(pair).filter(one -> one.isToFirst() == isFirst).isPresent();
     }
 
-    void invite(Invitation invitation) {
+    public void invite(Invitation invitation) {
         invitations.put(invitation);
     }
 
     /** Removes the invitation of a friendship, if it has one. */
-    void endInvitation(Pair pair) {
+    public void endInvitation(Pair pair) {
         if (invitations.count() > 0 && invitations.contains(pair)) {
             invitations.remove(pair);
         }
     }
 
-    void put(UserProfile user) {
+    public void put(UserProfile user) {
         users.put(user);
     }
 
-    void put(Erasure erasure) {
+    public void put(Erasure erasure) {
         erasures.put(erasure);
     }
 
     /** Inserts or replaces a friendship; the user ids are stored on the first insert. */
-    void put(Friendship friendship, Pair pair) {
+    public void put(Friendship friendship, Pair pair) {
         boolean isNow = friendship.state().isFriendship();
         if (isNow != friendship(pair).filter(one -> one.state().isFriendship()).isPresent()) {
             count(friendship.first(), isNow ? 1 : -1);
@@ -107,31 +106,28 @@ final class Friends {
         }
     }
 
-    void forget(Pair pair) {
+    public void forget(Pair pair) {
         long ids = friendship(pair).orElseThrow().pair();
         friendships.remove(pair.key());
         texts.remove(ids);
     }
 
-    /** Returns the commands that expire friendships and remove old tombstones. */
-    List<FriendsCommand> due(long nowNanos, int countMax) {
-        List<FriendsCommand> due = new ArrayList<>();
-        for (Key key : graph.due(nowNanos, countMax)) {
-            Friendship friendship = friendships.find(key).orElseThrow();
-            due.add(new ForgetFriendship(pair(friendship)));
-        }
-        return due;
+    /** Returns the friendships that have expired, and those whose tombstones are old. */
+    public List<Pair> due(long nowNanos, int countMax) {
+        return graph.due(nowNanos, countMax).stream()
+                .map(key -> pair(friendships.find(key).orElseThrow()))
+                .toList();
     }
 
     /** Returns up to {@code countMax} friendships that still have to be copied. */
-    List<Friendship> toTell(int countMax) {
+    public List<Friendship> toTell(int countMax) {
         return graph.toTell(countMax).stream()
                 .map(key -> friendships.find(key).orElseThrow())
                 .toList();
     }
 
     /** Returns the id of the shown user; empty if the friendship's row is gone. */
-    Optional<UserId> user(Shown shown) {
+    public Optional<UserId> user(Shown shown) {
         return friendships
                 .find(Key.of(shown.user(), shown.friend()))
                 .or(() -> friendships.find(Key.of(shown.friend(), shown.user())))
@@ -146,7 +142,7 @@ final class Friends {
     }
 
     /** Returns the id of the friend of an edge of the {@link #graph}. */
-    String friendId(Shown shown) {
+    public String friendId(Shown shown) {
         return friendships
                 .find(Key.of(shown.user(), shown.friend()))
                 .map(row -> pair(row).second())
@@ -159,7 +155,7 @@ final class Friends {
     }
 
     /** The ids of two friends. */
-    Pair pair(Friendship friendship) {
+    public Pair pair(Friendship friendship) {
         return Pair.read(texts.get(friendship.pair()));
     }
 }

@@ -1,4 +1,4 @@
-package io.windlass.features.friends;
+package io.windlass.features.friends.state;
 
 import io.windlass.base.wire.Id128;
 import java.util.Collection;
@@ -9,7 +9,7 @@ import java.util.function.BiConsumer;
  * The committed friendships of a partition, as a graph of who sees whom. Users are identified by a
  * hash of tenant and id. Used on the partition's loop.
  */
-interface Circles {
+public interface Circles {
     /** Returns one edge per friend of {@code user}, who belongs to this partition. */
     Collection<Shown> shownTo(Id128 user);
 

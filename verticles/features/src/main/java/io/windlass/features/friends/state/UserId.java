@@ -1,4 +1,4 @@
-package io.windlass.features.friends;
+package io.windlass.features.friends.state;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
@@ -8,16 +8,16 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Tenant;
 
 /** Identifies a user. */
-record UserId(
+public record UserId(
         @Tenant int tenant,
         @PartitionKey @Property(value = "The user.", example = "u1") String userId) {
     /** The hash that identifies the user in friendships and signals. */
-    Id128 key() {
+    public Id128 key() {
         return Hashes.ofTenantText(tenant, userId);
     }
 
     /** The index of the partition that the user belongs to. */
-    int home(int partitions) {
+    public int home(int partitions) {
         return Slots.partitionIndex(Slots.of(tenant, userId), partitions);
     }
 }

@@ -1,4 +1,4 @@
-package io.windlass.features.friends;
+package io.windlass.features.friends.state;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
@@ -15,14 +15,15 @@ import java.util.TreeMap;
  * @param name the display name
  * @param metadata application-defined strings, sorted by name
  */
-record UserProfile(UserId id, Optional<String> name, List<Text> metadata) implements Document {
-    static final RecordTable<UserId, UserProfile> ROWS =
+public record UserProfile(UserId id, Optional<String> name, List<Text> metadata)
+        implements Document {
+    public static final RecordTable<UserId, UserProfile> ROWS =
             RecordTable.of("users", UserId.class, UserProfile.class);
 
     /** One metadata entry. */
-    record Text(String name, String value) {}
+    public record Text(String name, String value) {}
 
-    static List<Text> texts(Map<String, String> byName) {
+    public static List<Text> texts(Map<String, String> byName) {
         return new TreeMap<>(byName)
                 .entrySet().stream()
                         .map(entry -> new Text(entry.getKey(), entry.getValue()))

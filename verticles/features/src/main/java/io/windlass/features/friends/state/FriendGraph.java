@@ -1,4 +1,4 @@
-package io.windlass.features.friends;
+package io.windlass.features.friends.state;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.table.Key;
@@ -20,7 +20,7 @@ import java.util.function.BiConsumer;
  * Indexes the committed friendships by user, and tracks pending copies and expiries. Used on the
  * partition's loop.
  */
-final class FriendGraph implements Circles, RowFollower {
+public final class FriendGraph implements Circles, RowFollower {
     /** The estimated memory per friendship, with one entry for each direction. */
     private static final long FRIENDSHIP_BYTES = 400;
 
@@ -116,12 +116,12 @@ final class FriendGraph implements Circles, RowFollower {
     }
 
     /** Returns up to {@code countMax} friendships to copy, oldest change first. */
-    List<Key> toTell(int countMax) {
+    public List<Key> toTell(int countMax) {
         return toTell.stream().limit(countMax).toList();
     }
 
     /** Returns up to {@code countMax} friendships whose deadline has passed. */
-    List<Key> due(long nowNanos, int countMax) {
+    public List<Key> due(long nowNanos, int countMax) {
         return ends.stream()
                 .limit(countMax)
                 .takeWhile(end -> end.atNanos() <= nowNanos)

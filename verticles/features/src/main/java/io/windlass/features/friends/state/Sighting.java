@@ -1,4 +1,4 @@
-package io.windlass.features.friends;
+package io.windlass.features.friends.state;
 
 import io.windlass.base.geo.Coordinates;
 import io.windlass.base.wire.Sink;
@@ -11,7 +11,7 @@ import io.windlass.base.wire.Source;
  * @param place the coordinates
  * @param timeNanos the time in epoch nanoseconds
  */
-record Sighting(String user, Coordinates place, long timeNanos) {
+public record Sighting(String user, Coordinates place, long timeNanos) {
     /** The number of coarse cells from pole to pole, as in a 5-character geohash. */
     private static final int CELLS = 1 << 12;
 
@@ -21,17 +21,17 @@ record Sighting(String user, Coordinates place, long timeNanos) {
             (long) Coordinates.LONGITUDE_MAX * Coordinates.UNITS_PER_DEGREE;
 
     /** Returns a copy snapped to the centre of its 4.9 km cell. */
-    Sighting coarse() {
+    public Sighting coarse() {
         int latitude = middle(place.latitudeUnits(), HALF_MERIDIAN, CELLS);
         int longitude = middle(place.longitudeUnits(), HALF_CIRCLE, 2 * CELLS);
         return new Sighting(user, new Coordinates(latitude, longitude), timeNanos);
     }
 
-    void write(Sink sink) {
+    public void write(Sink sink) {
         sink.text(user).u64(place.packed()).u64(timeNanos);
     }
 
-    static Sighting read(Source source) {
+    public static Sighting read(Source source) {
         return new Sighting(source.text(), Coordinates.ofPacked(source.u64()), source.u64());
     }
 

@@ -1,4 +1,4 @@
-package io.windlass.features.friends;
+package io.windlass.features.friends.state;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.StoredCode;
@@ -29,7 +29,7 @@ import java.util.function.BiConsumer;
  * @param secondShown the precision with which the first user sees the second
  * @param pair the reference to both ids in the byte store
  */
-record Friendship(
+public record Friendship(
         Id128 first,
         Id128 second,
         Precision firstShown,
@@ -39,7 +39,7 @@ record Friendship(
         long decidedNanos,
         long pair) {
     /** All friendships of a partition's users. */
-    static final RowType<Friendship> ROWS = new Layout();
+    public static final RowType<Friendship> ROWS = new Layout();
 
     private static final StoredCodes<Precision> PRECISIONS = StoredCodes.of(Precision.class);
     private static final StoredCodes<State> STATES = StoredCodes.of(State.class);
@@ -50,7 +50,7 @@ record Friendship(
     private static final int BYTE = 0xFF;
 
     /** The progress of copying a friendship between its two partitions. */
-    enum State implements StoredCode {
+    public enum State implements StoredCode {
         /** Decided here; the copy is not confirmed yet. */
         TO_TELL(0),
         /** Decided here; the copy is confirmed. */
@@ -74,17 +74,17 @@ record Friendship(
         }
 
         /** Whether the friendship is active. */
-        boolean isFriendship() {
+        public boolean isFriendship() {
             return this != END_TO_TELL && this != ENDED;
         }
 
         /** Whether a copy still has to be sent. */
-        boolean isToTell() {
+        public boolean isToTell() {
             return this == TO_TELL || this == END_TO_TELL;
         }
     }
 
-    Key key() {
+    public Key key() {
         return Key.of(first, second);
     }
 
@@ -92,7 +92,7 @@ record Friendship(
      * The next deadline: the expiry in the deciding partition, or the removal of a tombstone in
      * either partition.
      */
-    long wakeNanos() {
+    public long wakeNanos() {
         return switch (state) {
             case TO_TELL, TOLD -> endNanos;
             case ENDED -> decidedNanos + KEPT_NANOS;
@@ -101,33 +101,33 @@ record Friendship(
     }
 
     /** Whether {@code other} has the same precisions and expiry. */
-    boolean isLike(Friendship other) {
+    public boolean isLike(Friendship other) {
         return firstShown == other.firstShown
                 && secondShown == other.secondShown
                 && endNanos == other.endNanos;
     }
 
     /** Whether {@code other} is the same friendship and differs only in bookkeeping. */
-    boolean isSeenLike(Friendship other) {
+    public boolean isSeenLike(Friendship other) {
         return key().equals(other.key())
                 && isLike(other)
                 && state.isFriendship() == other.state.isFriendship();
     }
 
     /** Returns a copy that ended at {@code nowNanos}. */
-    Friendship ended(State newState, long nowNanos) {
+    public Friendship ended(State newState, long nowNanos) {
         return new Friendship(
                 first, second, firstShown, secondShown, newState, endNanos, nowNanos, pair);
     }
 
     /** Returns a copy with {@code reference} pointing to the stored ids. */
-    Friendship withPair(long reference) {
+    public Friendship withPair(long reference) {
         return new Friendship(
                 first, second, firstShown, secondShown, state, endNanos, decidedNanos, reference);
     }
 
     /** Returns a copy in {@code newState}. */
-    Friendship with(State newState) {
+    public Friendship with(State newState) {
         return new Friendship(
                 first, second, firstShown, secondShown, newState, endNanos, decidedNanos, pair);
     }

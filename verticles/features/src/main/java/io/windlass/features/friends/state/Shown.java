@@ -1,4 +1,4 @@
-package io.windlass.features.friends;
+package io.windlass.features.friends.state;
 
 import io.windlass.base.wire.Id128;
 
@@ -10,14 +10,14 @@ import io.windlass.base.wire.Id128;
  * @param precision the precision granted to the viewer
  * @param endNanos the expiry, in nanoseconds since 1970; {@link Long#MAX_VALUE} for never
  */
-record Shown(Id128 user, Id128 friend, Precision precision, long endNanos) {
+public record Shown(Id128 user, Id128 friend, Precision precision, long endNanos) {
     /** Whether the location is shared at {@code nowNanos}. */
-    boolean isOpen(long nowNanos) {
+    public boolean isOpen(long nowNanos) {
         return precision != Precision.OFF && nowNanos < endNanos;
     }
 
     /** Reduces a sighting to the precision granted to the friend. */
-    Sighting of(Sighting exact) {
+    public Sighting of(Sighting exact) {
         return precision == Precision.COARSE ? exact.coarse() : exact;
     }
 }

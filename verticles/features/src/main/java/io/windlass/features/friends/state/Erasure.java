@@ -1,4 +1,4 @@
-package io.windlass.features.friends;
+package io.windlass.features.friends.state;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.RecordTable;
@@ -11,12 +11,12 @@ import io.windlass.kernel.table.RowFollower;
  *
  * @param user the key of the user
  */
-record Erasure(Id128 user, long untilNanos) {
-    static final RecordTable<Id128, Erasure> ROWS =
+public record Erasure(Id128 user, long untilNanos) {
+    public static final RecordTable<Id128, Erasure> ROWS =
             RecordTable.of("erased-locations", Id128.class, Erasure.class);
 
     /** Erases the history when a tombstone arrives, including on a node that catches up later. */
-    record Follower(Trails trails) implements RowFollower {
+    public record Follower(Trails trails) implements RowFollower {
         @Override
         public void enters(int row, long[] words, int at) {
             trails.erase(new Id128(words[at], words[at + 1]), words[at + 2]);

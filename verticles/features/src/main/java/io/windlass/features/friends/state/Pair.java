@@ -1,4 +1,4 @@
-package io.windlass.features.friends;
+package io.windlass.features.friends.state;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
@@ -14,43 +14,43 @@ import io.windlass.kernel.table.Key;
  * @param first the lower id
  * @param second the higher one
  */
-record Pair(@Tenant int tenant, String first, String second) {
+public record Pair(@Tenant int tenant, String first, String second) {
     private static final int CAPACITY = 64;
 
     /** Creates a pair from two ids in either order. */
-    static Pair of(int tenant, String one, String other) {
+    public static Pair of(int tenant, String one, String other) {
         return one.compareTo(other) < 0
                 ? new Pair(tenant, one, other)
                 : new Pair(tenant, other, one);
     }
 
-    Id128 firstKey() {
+    public Id128 firstKey() {
         return Hashes.ofTenantText(tenant, first);
     }
 
-    Id128 secondKey() {
+    public Id128 secondKey() {
         return Hashes.ofTenantText(tenant, second);
     }
 
-    Key key() {
+    public Key key() {
         return Key.of(firstKey(), secondKey());
     }
 
     /** The route to the partition that owns the friendship. */
-    Route toFirst() {
+    public Route toFirst() {
         return Route.of(tenant, first);
     }
 
     /** The route to the partition that keeps the copy. */
-    Route toSecond() {
+    public Route toSecond() {
         return Route.of(tenant, second);
     }
 
-    byte[] toBytes() {
+    public byte[] toBytes() {
         return new Sink(CAPACITY).u32(tenant).text(first).text(second).toBytes();
     }
 
-    static Pair read(byte[] bytes) {
+    public static Pair read(byte[] bytes) {
         Source source = new Source(bytes);
         return new Pair(source.u32(), source.text(), source.text());
     }

@@ -1,4 +1,4 @@
-package io.windlass.features.friends;
+package io.windlass.features.friends.state;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.RecordTable;
@@ -9,10 +9,10 @@ import io.windlass.kernel.record.RecordTable;
  *
  * @param user the key of the user
  */
-record FriendCount(Id128 user, int count) {
-    static final RecordTable<Id128, FriendCount> ROWS =
+public record FriendCount(Id128 user, int count) {
+    public static final RecordTable<Id128, FriendCount> ROWS =
             RecordTable.of("friend-counts", Id128.class, FriendCount.class);
 
     /** The maximum number of friends per user, which bounds the fan-out of a location update. */
-    static final int MAX = 5_000;
+    public static final int MAX = 5_000;
 }

@@ -1,9 +1,9 @@
-package io.windlass.features.friends;
+package io.windlass.features.friends.state;
 
 import io.windlass.kernel.record.StoredCode;
 
 /** The precision with which a friend sees a user's location. */
-enum Precision implements StoredCode {
+public enum Precision implements StoredCode {
     /** The location that the user's device reports. */
     EXACT(0),
     /** The centre of a 4.9 km grid cell. */

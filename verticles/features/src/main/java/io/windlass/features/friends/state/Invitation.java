@@ -1,4 +1,4 @@
-package io.windlass.features.friends;
+package io.windlass.features.friends.state;
 
 import io.windlass.kernel.record.RecordTable;
 
@@ -8,7 +8,7 @@ import io.windlass.kernel.record.RecordTable;
  *
  * @param isToFirst whether the first user of {@code pair} is the one who has not answered
  */
-record Invitation(Pair pair, boolean isToFirst) {
-    static final RecordTable<Pair, Invitation> ROWS =
+public record Invitation(Pair pair, boolean isToFirst) {
+    public static final RecordTable<Pair, Invitation> ROWS =
             RecordTable.of("friend-invitations", Pair.class, Invitation.class);
 }
