@@ -100,11 +100,10 @@ public final class Engines {
     }
 
     /** The Redis store of user locations, if Redis is configured and {@code isWanted}. */
-    Positions positions(Vertx vertx, boolean isWanted) {
+    Optional<Positions> positions(Vertx vertx, boolean isWanted) {
         return redis.filter(client -> isWanted)
                 .<Positions>map(
-                        client -> new RedisPositions(vertx, client, new SystemClock(), POSITIONS))
-                .orElse(Positions.NONE);
+                        client -> new RedisPositions(vertx, client, new SystemClock(), POSITIONS));
     }
 
     public QueueBackend queue() {

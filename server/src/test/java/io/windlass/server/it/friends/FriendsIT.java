@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.base.client.Await;
 import io.windlass.server.it.harness.BackupProcess;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
@@ -14,7 +15,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -129,6 +133,54 @@ class FriendsIT {
         // then
         Got deleted = http.get("/v1/users/gina/locations").expect(200);
         assertEquals(0, deleted.json().get("features").size(), deleted.body());
+    }
+
+    @Test
+    void aThousandLocationsFitOneRequestAndABadOneIsNamed() {
+        String one =
+                "{\"user\":\"%s\",\"latitude\":37.5123456,\"longitude\":127.1234567,\"accuracy_m\":%d}";
+        List<String> all =
+                new ArrayList<>(Collections.nCopies(1_000, one.formatted("k".repeat(256), 12)));
+        http.post("/v1/locations", "{\"locations\":" + all + "}")
+                .expect(200)
+                .has("/accepted", "1000");
+        // when
+        all.set(57, one.formatted("kim", -1));
+        // then
+        http.post("/v1/locations", "{\"locations\":" + all + "}")
+                .expect(400)
+                .has("/errors/0/pointer", "/locations/57/accuracy_m");
+    }
+
+    @Test
+    void aNewLeaderKnowsTheLastPlacesButThoseOfDeletedUsers(@TempDir Path place) throws Exception {
+        String at = "{\"user\":\"%s\",\"latitude\":%s,\"longitude\":20}";
+        try (RunningServer node = Launch.on(place).startReady()) {
+            Client client = node.client();
+            client.put("/v1/users/ann/friends/ben", "{}").expect(201);
+            for (String user : List.of("ann", "ben", "cy")) {
+                client.post("/v1/locations", "{\"locations\":[" + at.formatted(user, 10) + "]}")
+                        .expect(200);
+                Await.until(
+                        () ->
+                                client.get("/v1/users/" + user + "/locations")
+                                        .body()
+                                        .contains("Point"));
+            }
+            client.delete("/v1/users/cy").expect(200);
+            client.put("/v1/users/ann/friends/cy", "{}").expect(201);
+        }
+        // when
+        try (RunningServer node = Launch.on(place).startReady()) {
+            // then
+            Await.until(
+                    () -> node.client().get("/v1/users/ann/friends/nearby").body().contains("ben"));
+            assertEquals(
+                    1,
+                    node.client().get("/v1/users/ann/friends/nearby").json().get("friends").size());
+            assertEquals(
+                    0, node.client().get("/v1/users/cy/locations").json().get("features").size());
+        }
     }
 
     @Test

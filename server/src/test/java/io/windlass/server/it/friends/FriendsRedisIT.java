@@ -87,6 +87,12 @@ class FriendsRedisIT {
                 // then
                 ann.expect("snapshot", "");
                 ann.expect("moved", "ben");
+                // and a deleted user leaves Redis
+                node.client().delete("/v1/users/ben").expect(200);
+                ann.await("left", "ben");
+                try (Redis redis = new Redis(port)) {
+                    Await.until(() -> redis.send("EXISTS friends:ben").equals(":0"));
+                }
             }
         } finally {
             server.destroyForcibly().waitFor();

@@ -34,9 +34,9 @@ record Befriend(Pair pair, boolean isByFirst, Optional<Precision> precision, lon
             return Outcome.refused(FriendsRejection.TOO_MANY_FRIENDS);
         }
         Friendship after = after(state, Precision.EXACT, moment);
-        Precision shown = isByFirst ? after.firstShown() : after.secondShown();
+        Precision shown = shown(state, moment);
         return !isNew && before.get().isLike(after) && !state.isInvited(pair, isByFirst)
-                ? Outcome.answered(Answer.done(document(shown)))
+                ? Outcome.answered(Answer.done(document(state, shown)))
                 : Outcome.logged(new Befriended(this, shown, isNew));
     }
 
@@ -63,11 +63,18 @@ record Befriend(Pair pair, boolean isByFirst, Optional<Precision> precision, lon
                 before.map(Friendship::pair).orElse(0L));
     }
 
-    FriendDocument document(Precision shown) {
+    /** The precision with which the requesting user is shown afterwards. */
+    Precision shown(Friends state, Moment moment) {
+        Friendship after = after(state, Precision.EXACT, moment);
+        return isByFirst ? after.firstShown() : after.secondShown();
+    }
+
+    FriendDocument document(Friends state, Precision shown) {
+        long untilNanos = state.sides(pair).until(isByFirst, endNanos);
         return new FriendDocument(
                 isByFirst ? pair.first() : pair.second(),
                 isByFirst ? pair.second() : pair.first(),
                 shown,
-                endNanos == Long.MAX_VALUE ? Optional.empty() : Optional.of(endNanos));
+                untilNanos == Long.MAX_VALUE ? Optional.empty() : Optional.of(untilNanos));
     }
 }

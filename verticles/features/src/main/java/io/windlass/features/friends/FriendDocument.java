@@ -12,7 +12,7 @@ record FriendDocument(
         @Property("The precision with which the friend sees the user's location.")
                 Precision precision,
         @Property(
-                        value = "The time when the friendship expires.",
+                        value = "The time when the user stops sharing with the friend.",
                         example = "2027-03-01T00:00:00.000000000Z")
                 Optional<Long> expiresAtNanos)
         implements RecordDocument {}

@@ -12,4 +12,9 @@ sealed interface FriendsCommand extends RecordCommand<Friends>
                 CopyFriendship,
                 ConfirmFriendship,
                 ForgetFriendship,
-                EraseLocations {}
+                EraseLocations,
+                Expiry.CopyExpiries,
+                Expiry.ExpireSharing,
+                UserDeletion.UnfriendAll,
+                UserDeletion.DeleteUser,
+                UserDeletion.ForgetDeletion {}

@@ -38,7 +38,14 @@ final class FriendsEndpoints {
                     Result.Member.of(FriendsFields.METADATA));
 
     static final List<Endpoint<Friends>> ALL =
-            List.of(putUser(), findUser(), befriend(), unfriend(), listFriends());
+            List.of(
+                    putUser(),
+                    findUser(),
+                    befriend(),
+                    unfriend(),
+                    listFriends(),
+                    deleteUser(),
+                    findFriend());
 
     private FriendsEndpoints() {}
 
@@ -50,7 +57,8 @@ final class FriendsEndpoints {
             @Property("The precision with which the friend sees the user's location.")
                     Optional<Precision> precision,
             @Property(
-                            value = "The time when the friendship expires; by default never.",
+                            value =
+                                    "The time when the user stops sharing with the friend; null for never.",
                             example = "2027-03-01T00:00:00.000000000Z")
                     Optional<Long> expiresAtNanos) {}
 
@@ -63,6 +71,20 @@ final class FriendsEndpoints {
                             .user(id)
                             .map(Answer::done)
                             .orElseGet(() -> Answer.rejected(FriendsRejection.USER_NOT_FOUND)));
+        }
+    }
+
+    /** Reads one friendship of a user. */
+    record FindFriend(UserId user, @Property(value = "The friend.", example = "u2") String friendId)
+            implements Question<Friends> {
+        @Override
+        public Finding<Friends> ask(Friends committed, Moment now) {
+            return new Finding.Found<>(
+                    committed
+                            .graph()
+                            .find(user.key(), new UserId(user.tenant(), friendId).key())
+                            .map(shown -> Answer.done(ListFriends.document(user, shown, friendId)))
+                            .orElseGet(() -> Answer.rejected(FriendsRejection.NOT_FRIENDS)));
         }
     }
 
@@ -124,7 +146,7 @@ final class FriendsEndpoints {
                 Endpoint.Method.PUT,
                 FRIEND,
                 Endpoint.Scope.WRITE,
-                "Creates a friendship, or replaces its expiry and changes its precision",
+                "Creates a friendship, or changes the user's precision and expiry",
                 form.fields(),
                 Optional.empty(),
                 new Verb.Submit<>(
@@ -139,20 +161,23 @@ final class FriendsEndpoints {
                                                             befriend(
                                                                     pair,
                                                                     read,
-                                                                    request.principal())));
+                                                                    request,
+                                                                    !form.names(
+                                                                            request,
+                                                                            "expires_at"))));
                         }));
     }
 
-    private static Verb.Intent<Friends> befriend(Pair pair, FriendRequest read, Principal caller) {
+    private static Verb.Intent<Friends> befriend(
+            Pair pair, FriendRequest read, Request request, boolean keepsEnd) {
         boolean isByFirst = read.userId().equals(pair.first());
         long endNanos = read.expiresAtNanos().orElse(Long.MAX_VALUE);
         Befriend wish = new Befriend(pair, isByFirst, read.precision(), endNanos);
         // A key speaks for both users; a token is in the hands of one of them.
+        boolean isByKey = request.principal().kind() != Principal.Kind.TOKEN;
         return new Verb.Intent<>(
                 pair.toFirst(),
-                caller.kind() == Principal.Kind.TOKEN
-                        ? new Share(wish, read.expiresAtNanos().isEmpty())
-                        : wish);
+                isByKey && !request.writes(3) ? wish : new Share(wish, keepsEnd, isByKey));
     }
 
     private static Endpoint<Friends> unfriend() {
@@ -183,6 +208,25 @@ final class FriendsEndpoints {
         return RecordEndpoint.get(
                         410, USER + "/friends", Endpoint.Scope.READ, "Lists a user's friendships")
                 .asks(ListFriends.class, ListFriends.Page.class);
+    }
+
+    private static Endpoint<Friends> deleteUser() {
+        return RecordEndpoint.delete(
+                        411,
+                        USER,
+                        Endpoint.Scope.WRITE,
+                        "Deletes a user's profile, friendships and locations")
+                .runs(
+                        UserId.class,
+                        RecordEndpoint.result(UserDeletion.Deleted.class),
+                        Answer.Success.DONE,
+                        (user, request) -> Read.good(new UserDeletion(user)));
+    }
+
+    private static Endpoint<Friends> findFriend() {
+        return RecordEndpoint.get(
+                        412, FRIEND, Endpoint.Scope.READ, "Reads a user's side of a friendship")
+                .asks(FindFriend.class, FriendDocument.class);
     }
 
     private static Read<Pair> pair(int tenant, String user, String friend) {

@@ -13,7 +13,12 @@ sealed interface FriendsEvent extends RecordEvent<Friends>
                 FriendshipCopied,
                 FriendshipConfirmed,
                 FriendshipForgotten,
-                LocationsErased {
+                LocationsErased,
+                Expiry.ExpirySet,
+                Expiry.ExpiriesCopied,
+                Expiry.SharingExpired,
+                UserDeletion.UserDeleted,
+                UserDeletion.DeletionForgotten {
     /** The log format that introduced these events. */
     int FORMAT = 2;
 

@@ -1,5 +1,6 @@
 package io.windlass.features.friends;
 
+import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.kernel.endpoint.AccessRules;
@@ -19,6 +20,7 @@ import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.locations.Trails;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,7 +69,7 @@ public final class FriendsFeature implements Feature<Friends>, Signals<Friends> 
     @Override
     public AccessRules access() {
         return AccessRules.of(name())
-                .forUser("user_id", 401, 402, 403, 404, 407, 408, 409, 410)
+                .forUser("user_id", 401, 402, 403, 404, 407, 408, 409, 410, 411, 412)
                 .forUser("user", 405)
                 .forUser("locations", 406);
     }
@@ -116,9 +118,19 @@ public final class FriendsFeature implements Feature<Friends>, Signals<Friends> 
 
     @Override
     public List<Command<Friends>> due(Friends committed, long nowNanos) {
-        return committed.due(nowNanos, DUE_MAX).stream()
-                .<Command<Friends>>map(ForgetFriendship::new)
-                .toList();
+        List<Command<Friends>> due = new ArrayList<>();
+        committed.due(nowNanos, DUE_MAX).forEach(pair -> due.add(new ForgetFriendship(pair)));
+        committed
+                .dueOnOneSide(nowNanos, DUE_MAX)
+                .forEach(pair -> due.add(new Expiry.ExpireSharing(pair)));
+        committed.deletedAfter(0, DUE_MAX).stream()
+                .filter(user -> user.atNanos() <= nowNanos - rules.inactiveNanos())
+                .forEach(
+                        user ->
+                                due.add(
+                                        new UserDeletion.ForgetDeletion(
+                                                user.id(), user.sequence())));
+        return due;
     }
 
     /** Copies each changed friendship to the second user's partition. */
@@ -128,9 +140,13 @@ public final class FriendsFeature implements Feature<Friends>, Signals<Friends> 
                 .map(
                         friendship -> {
                             Pair pair = committed.pair(friendship);
+                            CopyFriendship copy = CopyFriendship.of(friendship, pair);
+                            Expiries.Sides sides = committed.sides(pair);
                             return new Errand<Friends>(
                                     pair.toSecond(),
-                                    CopyFriendship.of(friendship, pair),
+                                    sides.equals(Expiries.Sides.NONE)
+                                            ? copy
+                                            : new Expiry.CopyExpiries(copy, sides),
                                     pair.toFirst(),
                                     new ConfirmFriendship(pair, friendship.decidedNanos()));
                         })
@@ -151,7 +167,8 @@ public final class FriendsFeature implements Feature<Friends>, Signals<Friends> 
                                 committed
                                         .user(shown)
                                         .filter(user -> user.home(partitions) == partition));
-        return new PositionView(committed.graph(), trails, exchange, rules.inactiveNanos());
+        return new PositionView(
+                committed.graph(), committed, trails, exchange, rules.inactiveNanos());
     }
 
     @Override

@@ -12,23 +12,12 @@ enum FriendsRejection implements Rejection {
     /** The user has no recent location. */
     LOCATION_UNKNOWN(1218, 404, "The user has not sent a location recently"),
     /** One of the two has {@link FriendCount#MAX} friends. */
-    TOO_MANY_FRIENDS(1219, 422, "One of the two users has 5,000 friends: end a friendship first"),
-
-    /** An end user has tried to extend the time for which a friend is shown. */
-    EXPIRY_NOT_AGREED(
-            1220,
-            422,
-            Retry.NEVER,
-            "The friend shares until an earlier time: end the friendship and invite again");
+    TOO_MANY_FRIENDS(1219, 422, "One of the two users has 5,000 friends: end a friendship first");
 
     private final Terms terms;
 
     FriendsRejection(int number, int status, String title) {
-        this(number, status, Retry.LATER, title);
-    }
-
-    FriendsRejection(int number, int status, Retry retry, String title) {
-        this.terms = new Terms(number, status, retry, title);
+        this.terms = new Terms(number, status, Retry.LATER, title);
     }
 
     @Override

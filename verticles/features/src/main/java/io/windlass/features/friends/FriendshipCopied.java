@@ -1,5 +1,6 @@
 package io.windlass.features.friends;
 
+import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
 import io.windlass.features.friends.state.Pair;
@@ -24,6 +25,7 @@ record FriendshipCopied(CopyFriendship cause) implements FriendsEvent {
                         cause.decidedNanos(),
                         state.friendship(pair).map(Friendship::pair).orElse(0L)),
                 pair);
+        state.put(pair, Expiries.Sides.NONE, true);
     }
 
     @Override

@@ -40,7 +40,7 @@ record ListFriends(
         String after = cursor.orElse("");
         List<FriendDocument> rest =
                 committed.graph().shownTo(user.key()).stream()
-                        .map(shown -> document(shown, committed.friendId(shown)))
+                        .map(shown -> document(user, shown, committed.friendId(shown)))
                         .filter(one -> one.friendId().compareTo(after) > 0)
                         .sorted(Comparator.comparing(FriendDocument::friendId))
                         .toList();
@@ -52,8 +52,9 @@ record ListFriends(
         return new Finding.Found<>(Answer.done(page));
     }
 
-    private FriendDocument document(Shown shown, String friendId) {
-        Optional<Long> end = Optional.of(shown.endNanos()).filter(nanos -> nanos != Long.MAX_VALUE);
+    static FriendDocument document(UserId user, Shown shown, String friendId) {
+        Optional<Long> end =
+                Optional.of(shown.untilNanos()).filter(nanos -> nanos != Long.MAX_VALUE);
         return new FriendDocument(user.userId(), friendId, shown.precision(), end);
     }
 }

@@ -152,6 +152,22 @@ final class LiveDesk implements SignalDesk {
 
     @Override
     public void changed(int partition, long nowNanos) {
+        // Before the joins, whose answers would lack the friends that have no connection.
+        Set<Map.Entry<Integer, Sighting>> repeated = new HashSet<>();
+        sessions.forEach(
+                session -> {
+                    int tenant = session.user().tenant();
+                    session.friendsIn(partition)
+                            .filter(friend -> repeated.add(Map.entry(tenant, friend)))
+                            .forEach(
+                                    friend ->
+                                            tell(
+                                                    Signal.REPEATED,
+                                                    0,
+                                                    user(tenant, friend.user()),
+                                                    friend,
+                                                    0));
+                });
         sessions.forEach(
                 session -> {
                     if (session.isKnownTo(partition)) {

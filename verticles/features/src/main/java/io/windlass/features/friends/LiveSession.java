@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * One client and the friends near it.
@@ -149,6 +150,13 @@ final class LiveSession {
             friend.seen(sighting, message);
         }
         change(friend);
+    }
+
+    /** The last locations that {@code partition} has sent of the friends who are not gone. */
+    Stream<Sighting> friendsIn(int partition) {
+        return friends.values().stream()
+                .filter(friend -> friend.partition() == partition && !friend.isGone())
+                .map(NearFriend::sighting);
     }
 
     /** Marks a friend as gone; ignores unknown friends. */

@@ -41,6 +41,9 @@ final class LocationEndpoints {
     /** The page size of the history; enough for a day at typical update rates. */
     private static final int POINTS_MAX = 10_000;
 
+    /** Holds the most locations that a request may have, with long ids and indentation. */
+    private static final int REPORTS_BYTES_MAX = 1 << 20;
+
     private LocationEndpoints() {}
 
     /**
@@ -95,17 +98,18 @@ final class LocationEndpoints {
     }
 
     private static Endpoint<Friends> report() {
-        return new Endpoint<>(
-                406,
-                Endpoint.Method.POST,
-                "/v1/locations",
-                Endpoint.Scope.WRITE,
-                "Reports the locations of users",
-                List.of(FriendsFields.LOCATIONS),
-                Optional.empty(),
-                new Verb.AtDesk<>(
-                        Result.of(Result.Member.of("accepted", Shapes.whole(0, 1))),
-                        LocationEndpoints::report));
+        return new Endpoint<Friends>(
+                        406,
+                        Endpoint.Method.POST,
+                        "/v1/locations",
+                        Endpoint.Scope.WRITE,
+                        "Reports the locations of users",
+                        List.of(FriendsFields.LOCATIONS),
+                        Optional.empty(),
+                        new Verb.AtDesk<>(
+                                Result.of(Result.Member.of("accepted", Shapes.whole(0, 1))),
+                                LocationEndpoints::report))
+                .withBody(REPORTS_BYTES_MAX);
     }
 
     private static void report(

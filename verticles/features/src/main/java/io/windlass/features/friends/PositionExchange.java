@@ -44,9 +44,19 @@ final class PositionExchange {
         positions.tell(user, step, endNanos);
     }
 
+    /** Removes a user's location. */
+    void erase(UserId id) {
+        positions.erase(new Trails.Thing(id.key(), id.tenant(), id.userId()));
+    }
+
+    /** Whether the stored location of a wanted user is about to arrive. */
+    boolean isLoading(Id128 user) {
+        return following.isLoading(user);
+    }
+
     /** Subscribes to the shown user, unless already subscribed. */
     void want(Shown shown) {
-        if (positions.isThere() && !wanted.containsKey(shown.user())) {
+        if (following.isThere() && !wanted.containsKey(shown.user())) {
             names.apply(shown)
                     .map(id -> new Trails.Thing(id.key(), id.tenant(), id.userId()))
                     .ifPresent(

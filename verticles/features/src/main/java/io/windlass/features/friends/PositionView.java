@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.friends.state.Circles;
+import io.windlass.features.friends.state.DeletedUser;
 import io.windlass.features.friends.state.Precision;
 import io.windlass.features.friends.state.Shown;
 import io.windlass.features.friends.state.Sighting;
@@ -11,10 +12,13 @@ import io.windlass.kernel.signal.DeskAddress;
 import io.windlass.kernel.signal.Outbox;
 import io.windlass.kernel.signal.SignalView;
 import io.windlass.kernel.spi.locations.Trails;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +33,13 @@ final class PositionView implements SignalView {
     /** Above this many users, the oldest locations are evicted. */
     private static final int USERS_MAX = 4_000_000;
 
+    private static final int DELETIONS_PER_TURN = 1_000;
+
+    /** The longest time for which a subscription waits for locations that are being loaded. */
+    private static final long LOADING_NANOS = 500_000_000;
+
     private final Circles circles;
+    private final DeletedUser.Source deletions;
     private final Trails trails;
     private final PositionExchange exchange;
     private final long freshNanos;
@@ -41,7 +51,17 @@ final class PositionView implements SignalView {
     /** Friendships that have changed since the last turn. */
     private final Set<Pair> changed = new LinkedHashSet<>();
 
+    /** The users of {@link #seen} of whom a desk has repeated only the coarse location. */
+    private final Set<Id128> coarseOnly = new HashSet<>();
+
+    private final List<Join> unanswered = new ArrayList<>();
+
+    /** The position of the last deletion that has been applied. */
+    private long deletedSequence;
+
     private record Pair(Id128 user, Id128 friend) {}
+
+    private record Join(Listener listener, int round, long deadlineNanos) {}
 
     /**
      * Creates an empty view.
@@ -50,8 +70,14 @@ final class PositionView implements SignalView {
      * @param exchange the link to an external engine
      * @param freshNanos the time to live of a location
      */
-    PositionView(Circles circles, Trails trails, PositionExchange exchange, long freshNanos) {
+    PositionView(
+            Circles circles,
+            DeletedUser.Source deletions,
+            Trails trails,
+            PositionExchange exchange,
+            long freshNanos) {
         this.circles = circles;
+        this.deletions = deletions;
         this.trails = trails;
         this.exchange = exchange;
         this.freshNanos = freshNanos;
@@ -76,10 +102,55 @@ final class PositionView implements SignalView {
         exchange.turn(this::isWanted, (user, sighting) -> told(user, sighting, nowNanos, out));
         changed.forEach(pair -> compare(pair, nowNanos, out));
         changed.clear();
-        Iterator<Sighting> oldest = seen.values().iterator();
-        while (oldest.hasNext() && (!isFresh(oldest.next(), nowNanos) || seen.size() > USERS_MAX)) {
+        deletions
+                .deletedAfter(deletedSequence, DELETIONS_PER_TURN)
+                .forEach(user -> erase(user, out));
+        unanswered.removeIf(
+                join ->
+                        !listeners.of(join.listener().user()).contains(join.listener())
+                                || answer(join, nowNanos, out));
+        Iterator<Map.Entry<Id128, Sighting>> oldest = seen.entrySet().iterator();
+        while (oldest.hasNext()) {
+            Map.Entry<Id128, Sighting> next = oldest.next();
+            if (isFresh(next.getValue(), nowNanos) && seen.size() <= USERS_MAX) {
+                break;
+            }
+            coarseOnly.remove(next.getKey());
             oldest.remove();
         }
+    }
+
+    private void erase(DeletedUser user, Outbox<DeskAddress> out) {
+        deletedSequence = user.sequence();
+        Sighting last = seen.get(user.key());
+        if (last != null && last.timeNanos() > user.atNanos()) {
+            return;
+        }
+        seen.remove(user.key());
+        coarseOnly.remove(user.key());
+        exchange.erase(user.id());
+        // The friendships that other partitions own may not have ended here yet.
+        Telling telling = new Telling(out, sink -> sink.u8(Signal.HIDDEN).text(user.id().userId()));
+        circles.shownTo(user.key())
+                .forEach(shown -> listeners.of(shown.friend()).forEach(telling::to));
+        telling.end();
+    }
+
+    /**
+     * Whether a sighting is the user's current location. One of the same time wins if {@code
+     * winsTies}.
+     */
+    private boolean isNews(Id128 user, Sighting sighting, boolean winsTies, long nowNanos) {
+        Sighting before = seen.get(user);
+        if (before == null) {
+            Optional<DeletedUser> deleted = deletions.deleted(user);
+            return isFresh(sighting, nowNanos)
+                    && (deleted.isEmpty() || deleted.get().atNanos() < sighting.timeNanos());
+        }
+        return isFresh(sighting, nowNanos)
+                && (before.timeNanos() == sighting.timeNanos()
+                        ? winsTies || coarseOnly.contains(user)
+                        : before.timeNanos() < sighting.timeNanos());
     }
 
     @Override
@@ -111,18 +182,34 @@ final class PositionView implements SignalView {
                 round == 0 ? Optional.empty() : Optional.of(SubscribedArea.read(signals));
         Listener listener = new Listener(desk, client, user, reach);
         listeners.put(listener);
-        Sighting self = seen.get(user);
+        Sighting self = coarseOnly.contains(user) ? null : seen.get(user);
         if (self != null && reach.isEmpty()) {
             tellSelf(listener, self, out);
         } else if (self == null) {
             circles.shownTo(user).stream().findFirst().ifPresent(exchange::want);
         }
-        Sink sink = out.to(desk).u8(Signal.CIRCLE).u32(client).u32(round);
+        Join join = new Join(listener, round, nowNanos + LOADING_NANOS);
+        if (!answer(join, nowNanos, out)) {
+            unanswered.add(join);
+        }
+    }
+
+    /** Sends the friends in the subscribed area; returns false if it waits for their locations. */
+    private boolean answer(Join join, long nowNanos, Outbox<DeskAddress> out) {
+        Listener listener = join.listener();
+        Collection<Shown> friends = circles.seenBy(listener.user());
+        friends.forEach(exchange::want);
+        if (nowNanos < join.deadlineNanos()
+                && (exchange.isLoading(listener.user())
+                        || friends.stream().anyMatch(shown -> exchange.isLoading(shown.user())))) {
+            return false;
+        }
+        Sink sink =
+                out.to(listener.desk()).u8(Signal.CIRCLE).u32(listener.client()).u32(join.round());
         int countAt = sink.length();
         sink.u32(0);
         int count = 0;
-        for (Shown shown : circles.seenBy(user)) {
-            exchange.want(shown);
+        for (Shown shown : friends) {
             Optional<Sighting> sighting = visible(shown, nowNanos);
             if (sighting.isPresent() && listener.hears(sighting.get().place())) {
                 sighting.get().write(sink);
@@ -130,12 +217,15 @@ final class PositionView implements SignalView {
             }
         }
         sink.u32At(countAt, count);
+        return true;
     }
 
     /** The user's location as the friend may see it; empty if unknown, expired or hidden. */
     private Optional<Sighting> visible(Shown shown, long nowNanos) {
         Sighting sighting = seen.get(shown.user());
-        return sighting != null && isFresh(sighting, nowNanos) && shown.isOpen(nowNanos)
+        boolean isKnown =
+                shown.precision() == Precision.COARSE || !coarseOnly.contains(shown.user());
+        return sighting != null && isKnown && isFresh(sighting, nowNanos) && shown.isOpen(nowNanos)
                 ? Optional.of(shown.of(sighting))
                 : Optional.empty();
     }
@@ -158,10 +248,14 @@ final class PositionView implements SignalView {
         if (isKept) {
             trails.add(thing, step);
         }
-        Sighting before = seen.get(user);
         // A device may send old locations that it buffered while offline.
-        boolean isNews = before == null || before.timeNanos() <= sighting.timeNanos();
-        if (!isNews || !isFresh(sighting, nowNanos)) {
+        if (!isNews(user, sighting, isKept, nowNanos)) {
+            return;
+        }
+        if (!isKept && client == 0 && sighting.equals(sighting.coarse())) {
+            if (seen.putIfAbsent(user, sighting) == null) {
+                coarseOnly.add(user);
+            }
             return;
         }
         exchange.tell(thing, step, sighting.timeNanos() + freshNanos);
@@ -175,9 +269,7 @@ final class PositionView implements SignalView {
 
     /** Applies a location from the external engine, unless it is already known or stale. */
     private void told(Id128 user, Sighting sighting, long nowNanos, Outbox<DeskAddress> out) {
-        Sighting before = seen.get(user);
-        boolean isNews = before == null || before.timeNanos() < sighting.timeNanos();
-        if (isNews && isFresh(sighting, nowNanos)) {
+        if (isNews(user, sighting, false, nowNanos)) {
             place(user, sighting, nowNanos, out);
             listeners.of(user).forEach(own -> tellSelf(own, sighting, out));
         }
@@ -187,6 +279,7 @@ final class PositionView implements SignalView {
         // Remove first, so that the entry moves to the end of the insertion order.
         Sighting before = seen.remove(user);
         seen.put(user, sighting);
+        coarseOnly.remove(user);
         tellFriends(user, new Move(before == null ? sighting : before, sighting), nowNanos, out);
     }
 

@@ -40,7 +40,10 @@ final class Signal {
     /** Carries the location of the client's own user. */
     static final int SELF = 6;
 
-    /** Resends a {@link #SEEN} to a view that may have lost it, without adding to the history. */
+    /**
+     * Resends a {@link #SEEN} of a client or of its friends to a view that may have lost it,
+     * without adding to the history. A friend's may be coarse.
+     */
     static final int REPEATED = 7;
 
     private Signal() {}

@@ -1,5 +1,6 @@
 package io.windlass.features.friends;
 
+import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
 import io.windlass.features.friends.state.Pair;
@@ -15,6 +16,7 @@ record Unfriended(Unfriend cause) implements FriendsEvent {
         Friendship before = state.friendship(cause.pair()).orElseThrow();
         state.put(before.ended(Friendship.State.END_TO_TELL, moment.timeNanos()), cause.pair());
         state.endInvitation(cause.pair());
+        state.put(cause.pair(), Expiries.Sides.NONE, false);
     }
 
     @Override

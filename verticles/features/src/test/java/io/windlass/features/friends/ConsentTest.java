@@ -2,12 +2,12 @@ package io.windlass.features.friends;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.features.friends.state.Circles;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.features.friends.state.Precision;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.util.HashMap;
@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Two end users, each with a token, against a model of what each has agreed to. */
@@ -53,12 +54,11 @@ class ConsentTest {
         share(true, Optional.empty(), Optional.of(END));
         share(false, Optional.empty(), Optional.empty());
 
-        Answer later = share(true, Optional.empty(), Optional.of(END + 1));
+        share(true, Optional.empty(), Optional.of(END + 1));
 
-        assertEquals(FriendsRejection.EXPIRY_NOT_AGREED, ((Rejected) later).rejection());
-        assertEquals(END, friendship().endNanos());
+        assertEquals(List.of(END + 1, END), shownUntil());
         share(false, Optional.empty(), Optional.of(END - 1));
-        assertEquals(END - 1, friendship().endNanos());
+        assertEquals(List.of(END + 1, END - 1), shownUntil());
     }
 
     @Test
@@ -72,7 +72,18 @@ class ConsentTest {
         return live.submit(
                 new Share(
                         new Befriend(PAIR, isAnn, precision, end.orElse(Long.MAX_VALUE)),
-                        end.isEmpty()));
+                        end.isEmpty(),
+                        false));
+    }
+
+    private List<Long> shownUntil() {
+        live.commitAll();
+        Circles circles = feature.state(live.tables().committed()).graph();
+        return Stream.of(
+                        circles.find(PAIR.firstKey(), PAIR.secondKey()),
+                        circles.find(PAIR.secondKey(), PAIR.firstKey()))
+                .map(shown -> shown.orElseThrow().untilNanos())
+                .toList();
     }
 
     private Friendship friendship() {

@@ -2,7 +2,10 @@ package io.windlass.features.friends;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.friends.state.Circles;
+import io.windlass.features.friends.state.DeletedUser;
 import io.windlass.features.friends.state.Shown;
+import io.windlass.features.friends.state.UserId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +14,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Friendships that a test makes. */
-final class KnownCircles implements Circles {
+final class KnownCircles implements Circles, DeletedUser.Source {
+    private final List<DeletedUser> deleted = new ArrayList<>();
     private final Map<List<Id128>, Shown> all = new LinkedHashMap<>();
     private BiConsumer<Id128, Id128> listener = (user, friend) -> {};
 
@@ -23,6 +27,20 @@ final class KnownCircles implements Circles {
     void remove(Id128 user, Id128 friend) {
         all.remove(List.of(user, friend));
         listener.accept(user, friend);
+    }
+
+    void delete(UserId user, long nowNanos) {
+        deleted.add(new DeletedUser(user.key(), user, nowNanos, deleted.size() + 1L));
+    }
+
+    @Override
+    public List<DeletedUser> deletedAfter(long sequence, int countMax) {
+        return deleted.stream().skip(sequence).limit(countMax).toList();
+    }
+
+    @Override
+    public Optional<DeletedUser> deleted(Id128 user) {
+        return deleted.stream().filter(one -> one.key().equals(user)).reduce((one, next) -> next);
     }
 
     @Override

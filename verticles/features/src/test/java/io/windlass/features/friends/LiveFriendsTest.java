@@ -110,15 +110,92 @@ class LiveFriendsTest {
         LiveSession bens = open(1, "ben", ben);
         move(0, annas, 0, 0);
         move(1, bens, 100, 0);
-        for (int partition = 0; partition < 3; partition++) {
-            town.failOver(partition);
-        }
-        town.pass(2_000);
+        failOver();
         move(1, bens, 200, 0);
         assertEquals(Map.of("ben", 2_000L), anna.screen);
         assertEquals(Set.of("anna"), ben.screen.keySet());
         assertEquals("moved ben 200", anna.told.get(anna.told.size() - 1));
         assertEquals(3, town.trails.steps.size(), "each location is in the history once");
+    }
+
+    @Test
+    void friendsWithoutAConnectionDoNotLeaveWhenTheLeaderChanges() {
+        Phone cy = new Phone();
+        town.befriend("anna", "ben");
+        town.befriend("anna", "dora");
+        town.show("dora", "anna", Precision.COARSE);
+        town.befriend("cy", "dora");
+        move(0, town.desks.get(0).open(0, "anna", 10_000, anna), 0, 0);
+        post(town.at("ben", 100, 0));
+        post(town.at("dora", 200, 0));
+        Map<String, Long> before = Map.copyOf(anna.screen);
+
+        failOver();
+
+        assertEquals(Set.of("ben", "dora"), before.keySet());
+        assertEquals(before, anna.screen);
+        assertEquals(List.of(), anna.told.stream().filter(one -> one.startsWith("left")).toList());
+        move(1, town.desks.get(1).open(0, "cy", 10_000, cy), 0, 0);
+        assertEquals(Map.of(), cy.screen, "a coarse location is not shown as an exact one");
+        post(town.at("ben", 90_000, 0));
+        town.hide("dora", "anna");
+        town.pass(100);
+        assertEquals(
+                List.of("left ben far", "left dora ghost"),
+                anna.told.subList(anna.told.size() - 2, anna.told.size()));
+    }
+
+    @Test
+    void aBacklogFillsTheHistoryAndMovesNobody() {
+        town.befriend("anna", "ben");
+        Sighting old = town.at("ben", 100, 0);
+        town.pass(TimeUnit.MINUTES.toMillis(10));
+        move(0, open(0, "anna", anna), 0, 0);
+
+        post(old);
+        town.pass(2_000);
+
+        assertEquals(List.of("snapshot"), anna.told);
+        assertEquals(2, town.trails.steps.size());
+    }
+
+    @Test
+    void ofTwoDevicesTheNewerFixWins() {
+        town.befriend("anna", "ben");
+        Sighting older = town.at("ben", 900, 0);
+        move(0, open(0, "anna", anna), 0, 0);
+        move(1, open(1, "ben", new Phone()), 100, 0);
+
+        town.desks.get(0).moved(open(0, "ben", ben), older, 5);
+        failOver();
+
+        assertEquals(Map.of("ben", 1_000L), anna.screen);
+        assertEquals(Map.of("anna", 1_000L), ben.screen);
+    }
+
+    @Test
+    void aDeletedUsersPlaceIsGoneAndNoConnectionBringsItBack() {
+        town.befriend("anna", "ben");
+        move(0, open(0, "anna", anna), 0, 0);
+        move(1, open(1, "ben", ben), 100, 0);
+
+        town.delete("ben");
+        town.pass(100);
+        failOver();
+
+        assertEquals(List.of("snapshot", "moved ben 100", "left ben ghost"), anna.told);
+    }
+
+    private void post(Sighting sighting) {
+        town.desks.get(1).moved(0, sighting, 5);
+        town.pass(100);
+    }
+
+    private void failOver() {
+        for (int partition = 0; partition < 3; partition++) {
+            town.failOver(partition);
+        }
+        town.pass(2_000);
     }
 
     private LiveSession open(int desk, String user, Phone phone) {

@@ -21,8 +21,8 @@ final class SharedPlaces implements Positions {
     }
 
     @Override
-    public boolean isThere() {
-        return true;
+    public void erase(Trails.Thing thing) {
+        newest.remove(thing);
     }
 
     @Override

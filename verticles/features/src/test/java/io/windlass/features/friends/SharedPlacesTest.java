@@ -41,6 +41,20 @@ class SharedPlacesTest {
     }
 
     @Test
+    void aDeletedUserLeavesTheEngine() {
+        move(town, open(town, "ben", new Phone()), 200);
+
+        town.delete("ben");
+        town.pass(100);
+
+        Town other = new Town(2, 1, LiveRules.USUAL, places);
+        other.befriend("anna", "ben");
+        move(other, open(other, "anna", anna), 0);
+        other.pass(300);
+        assertEquals(List.of("snapshot"), anna.told);
+    }
+
+    @Test
     void whoOnlyListensIsWhereTheEngineSays() {
         Town other = new Town(2, 1, LiveRules.USUAL, places);
         move(other, open(other, "anna", new Phone()), 0);

@@ -84,7 +84,12 @@ final class Town {
                                 Optional.of(users.get(shown.user()))
                                         .filter(user -> home(user.userId()) == partition));
         PositionView view =
-                new PositionView(circles.get(partition), trails, exchange, rules.inactiveNanos());
+                new PositionView(
+                        circles.get(partition),
+                        circles.get(partition),
+                        trails,
+                        exchange,
+                        rules.inactiveNanos());
         return new ViewLines(
                 view,
                 (desk, batch) ->
@@ -139,12 +144,17 @@ final class Town {
     /** One user is shown to another. */
     void show(String user, String friend, Precision precision) {
         users.put(key(user), new UserId(0, user));
-        circles.get(home(user)).put(new Shown(key(user), key(friend), precision, Long.MAX_VALUE));
+        circles.get(home(user))
+                .put(new Shown(key(user), key(friend), precision, Long.MAX_VALUE, Long.MAX_VALUE));
     }
 
     /** One user is not shown to another any more. */
     void hide(String user, String friend) {
         circles.get(home(user)).remove(key(user), key(friend));
+    }
+
+    void delete(String user) {
+        circles.get(home(user)).delete(new UserId(0, user), nowNanos);
     }
 
     /** Two users are friends. */

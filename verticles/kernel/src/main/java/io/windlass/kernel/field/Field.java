@@ -22,6 +22,7 @@ public record Field<T>(
         FieldType<T> type,
         String example,
         String missingCode) {
+    private static final String FOR_EXAMPLE = ", for example ";
 
     /** The part of a request that holds a field. */
     public enum Place {
@@ -86,7 +87,10 @@ public record Field<T>(
     private Read<T> withExample(Read<T> read) {
         if (read instanceof Read.Bad<T> bad) {
             Malformed why = bad.why();
-            return Read.bad(why.code(), why.field(), why.detail() + ", for example " + example);
+            // The error of an item's member has the example of that member.
+            return why.detail().contains(FOR_EXAMPLE)
+                    ? read
+                    : Read.bad(why.code(), why.field(), why.detail() + FOR_EXAMPLE + example);
         }
         return read;
     }

@@ -1,6 +1,7 @@
 package io.windlass.kernel.field;
 
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Malformed;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -237,11 +238,17 @@ public final class FieldTypes {
             for (Object one : list) {
                 Read<T> read = reader.read(name, one);
                 if (read instanceof Read.Bad<T> bad) {
-                    return new Read.Bad<>(bad.why());
+                    return new Read.Bad<>(ofItem(name, values.size(), bad.why()));
                 }
                 values.add(((Read.Good<T>) read).value());
             }
             return Read.good(values);
+        }
+
+        /** An item names its own error by the list's name, and that of a member by the member's. */
+        private static Malformed ofItem(String name, int index, Malformed why) {
+            String member = why.field().equals(name) ? "" : "/" + why.field();
+            return new Malformed(why.code(), name + "/" + index + member, why.detail());
         }
 
         @Override

@@ -30,6 +30,9 @@ public final class RedisPositions implements Positions {
     /** The limit of subjects with unsent locations; beyond it, the oldest update is dropped. */
     private static final int WAITING_MAX = 100_000;
 
+    /** The end of an update that removes the key. */
+    private static final long ERASED = 0;
+
     private final Vertx vertx;
     private final RedisClient client;
     private final PositionText text;
@@ -57,8 +60,8 @@ public final class RedisPositions implements Positions {
     }
 
     @Override
-    public boolean isThere() {
-        return true;
+    public void erase(Trails.Thing thing) {
+        tell(thing, new Trails.Location(0, 0, 0), ERASED);
     }
 
     @Override
@@ -135,7 +138,9 @@ public final class RedisPositions implements Positions {
 
     private void add(String key, Update update, List<Request> requests) {
         long millis = TimeUnit.NANOSECONDS.toMillis(update.endNanos() - clock.epochNanos());
-        if (millis > 0) {
+        if (update.endNanos() == ERASED) {
+            requests.add(Request.cmd(Command.DEL).arg(key));
+        } else if (millis > 0) {
             String json = text.write(update.thing(), update.step());
             requests.add(Request.cmd(Command.SET).arg(key).arg(json).arg("PX").arg(millis));
             requests.add(Request.cmd(Command.SPUBLISH).arg(key).arg(json));

@@ -1,6 +1,7 @@
 package io.windlass.features.friends.state;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowFollower;
 import java.util.Collection;
@@ -26,6 +27,9 @@ public final class FriendGraph implements Circles, RowFollower {
 
     /** The edges by user, then by friend. */
     private final Map<Id128, Map<Id128, Shown>> shown = new HashMap<>();
+
+    /** The expiries of the users who stop sharing before their friend, by user and friend. */
+    private final Map<Key, Long> ownEnds = new HashMap<>();
 
     /** Friendships that still have to be copied to the second user's partition. */
     private final Set<Key> toTell = new LinkedHashSet<>();
@@ -131,7 +135,58 @@ public final class FriendGraph implements Circles, RowFollower {
 
     private void put(Id128 user, Id128 friend, Precision precision, Friendship friendship) {
         shown.computeIfAbsent(user, missing -> new LinkedHashMap<>())
-                .put(friend, new Shown(user, friend, precision, friendship.endNanos()));
+                .put(
+                        friend,
+                        new Shown(
+                                user,
+                                friend,
+                                precision,
+                                friendship.endNanos(),
+                                ownEnds.getOrDefault(Key.of(user, friend), Long.MAX_VALUE)));
+    }
+
+    /** Follows the expiries, which a frame may commit before or after their friendship. */
+    RecordFollower<Expiries> expiries() {
+        return new RecordFollower<>() {
+            @Override
+            public void leaves(int row, Expiries old) {
+                endEarly(old, Long.MAX_VALUE);
+            }
+
+            @Override
+            public void enters(int row, Expiries now) {
+                endEarly(now, now.sides().early());
+            }
+
+            @Override
+            public long memoryBytes() {
+                return ownEnds.size() * FRIENDSHIP_BYTES / 2;
+            }
+        };
+    }
+
+    /** Sets the own expiry of the user who stops sharing first, if one does. */
+    private void endEarly(Expiries row, long nanos) {
+        if (row.sides().early() == Long.MAX_VALUE) {
+            return;
+        }
+        boolean isFirst = row.sides().first().equals(Optional.of(row.sides().early()));
+        Id128 user = isFirst ? row.users().first() : row.users().second();
+        Id128 friend = isFirst ? row.users().second() : row.users().first();
+        ownEnds.compute(Key.of(user, friend), (key, old) -> nanos == Long.MAX_VALUE ? null : nanos);
+        find(user, friend)
+                .ifPresent(
+                        old ->
+                                shown.get(user)
+                                        .put(
+                                                friend,
+                                                new Shown(
+                                                        user,
+                                                        friend,
+                                                        old.precision(),
+                                                        old.endNanos(),
+                                                        nanos)));
+        listener.accept(user, friend);
     }
 
     private void remove(Id128 user, Id128 friend) {

@@ -2,6 +2,8 @@ package io.windlass.features.friends.state;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.locations.Trails;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
@@ -12,20 +14,26 @@ import java.util.List;
 import java.util.Optional;
 
 /** The users of one partition and their friendships. */
-public final class Friends {
+public final class Friends implements DeletedUser.Source {
     public static final List<RowType<?>> TABLES =
             List.of(
                     UserProfile.ROWS,
                     Friendship.ROWS,
                     FriendCount.ROWS,
                     Erasure.ROWS,
-                    Invitation.ROWS);
+                    Invitation.ROWS,
+                    Expiries.ROWS,
+                    DeletedUser.ROWS);
 
     private final Records<UserId, UserProfile> users;
     private final Rows<Friendship> friendships;
     private final Records<Id128, FriendCount> counts;
     private final Records<Id128, Erasure> erasures;
     private final Records<Pair, Invitation> invitations;
+    private final Records<Expiries.Users, Expiries> expiries;
+    private final SortedRecords<Expiries> expiriesByTime;
+    private final Records<Id128, DeletedUser> deleted;
+    private final SortedRecords<DeletedUser> deletedInOrder;
     private final ByteStore texts;
     private final FriendGraph graph = new FriendGraph();
 
@@ -37,7 +45,12 @@ public final class Friends {
         erasures = Erasure.ROWS.in(source);
         invitations = Invitation.ROWS.in(source);
         texts = source.bytes();
+        expiries = Expiries.ROWS.in(source);
+        expiriesByTime = expiries.sortedBy(Expiries::wakeNanos);
+        deleted = DeletedUser.ROWS.in(source);
+        deletedInOrder = deleted.sortedBy(DeletedUser::sequence);
         friendships.follow(graph);
+        expiries.follow(graph.expiries());
         source.rows(Erasure.ROWS).follow(new Erasure.Follower(trails));
     }
 
@@ -78,6 +91,56 @@ public final class Friends {
 
     public void put(UserProfile user) {
         users.put(user);
+    }
+
+    /** Removes the profile, and leaves tombstones for the history and the last location. */
+    public void delete(UserId id, Moment moment) {
+        if (users.contains(id)) {
+            users.remove(id);
+        }
+        put(new Erasure(id.key(), moment.timeNanos()));
+        deleted.put(new DeletedUser(id.key(), id, moment.timeNanos(), moment.sequence()));
+    }
+
+    @Override
+    public Optional<DeletedUser> deleted(Id128 user) {
+        return deleted.count() == 0 ? Optional.empty() : deleted.find(user);
+    }
+
+    @Override
+    public List<DeletedUser> deletedAfter(long sequence, int countMax) {
+        return deletedInOrder.between(sequence + 1, Long.MAX_VALUE, countMax);
+    }
+
+    public void forgetDeleted(Id128 user) {
+        deleted.remove(user);
+    }
+
+    /** The expiries that the two users have set. */
+    public Expiries.Sides sides(Pair pair) {
+        return expiries.count() == 0
+                ? Expiries.Sides.NONE
+                : expiries.find(Expiries.Users.of(pair))
+                        .map(Expiries::sides)
+                        .orElse(Expiries.Sides.NONE);
+    }
+
+    /** Replaces the expiries of a friendship. */
+    public void put(Pair pair, Expiries.Sides sides, boolean isCopy) {
+        if (!sides.equals(Expiries.Sides.NONE)) {
+            expiries.put(new Expiries(Expiries.Users.of(pair), pair.tenant(), sides, isCopy));
+        } else if (!sides(pair).equals(sides)) {
+            expiries.remove(Expiries.Users.of(pair));
+        }
+    }
+
+    /** Returns the friendships in which one user's sharing has expired and the other's has not. */
+    public List<Pair> dueOnOneSide(long nowNanos, int countMax) {
+        return expiriesByTime.between(Long.MIN_VALUE, nowNanos, countMax).stream()
+                .map(row -> Key.of(row.users().first(), row.users().second()))
+                .flatMap(key -> friendships.find(key).stream())
+                .map(this::pair)
+                .toList();
     }
 
     public void put(Erasure erasure) {

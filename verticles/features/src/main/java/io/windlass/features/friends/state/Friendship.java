@@ -120,6 +120,19 @@ public record Friendship(
                 first, second, firstShown, secondShown, newState, endNanos, nowNanos, pair);
     }
 
+    /** Returns a copy, decided at {@code nowNanos}, in which one user is hidden. */
+    public Friendship hiding(boolean isFirst, long nowNanos) {
+        return new Friendship(
+                first,
+                second,
+                isFirst ? Precision.OFF : firstShown,
+                isFirst ? secondShown : Precision.OFF,
+                State.TO_TELL,
+                endNanos,
+                nowNanos,
+                pair);
+    }
+
     /** Returns a copy with {@code reference} pointing to the stored ids. */
     public Friendship withPair(long reference) {
         return new Friendship(

@@ -5,12 +5,10 @@ import java.util.function.BiConsumer;
 /** The no-op implementation, used when no external engine is configured. */
 final class NoPositions implements Positions {
     @Override
-    public boolean isThere() {
-        return false;
-    }
+    public void tell(Trails.Thing thing, Trails.Location step, long endNanos) {}
 
     @Override
-    public void tell(Trails.Thing thing, Trails.Location step, long endNanos) {}
+    public void erase(Trails.Thing thing) {}
 
     @Override
     public Following open() {
@@ -18,6 +16,11 @@ final class NoPositions implements Positions {
     }
 
     private static final class Nothing implements Following {
+        @Override
+        public boolean isThere() {
+            return false;
+        }
+
         @Override
         public void add(Trails.Thing thing) {}
 

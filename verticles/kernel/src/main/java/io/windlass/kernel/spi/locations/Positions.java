@@ -1,5 +1,6 @@
 package io.windlass.kernel.spi.locations;
 
+import io.windlass.base.wire.Id128;
 import java.util.function.BiConsumer;
 
 /**
@@ -10,9 +11,6 @@ public interface Positions {
     /** The instance to use when no engine is configured. */
     Positions NONE = new NoPositions();
 
-    /** Whether an engine is configured. */
-    boolean isThere();
-
     /**
      * Publishes the location of {@code thing}. While the engine is unreachable, the latest location
      * of each thing is buffered.
@@ -21,11 +19,26 @@ public interface Positions {
      */
     void tell(Trails.Thing thing, Trails.Location step, long endNanos);
 
+    /** Removes the location of {@code thing}; buffered like a location. */
+    void erase(Trails.Thing thing);
+
     /** Creates an empty subscription. */
     Following open();
 
     /** A partition's subscription to location updates. */
     interface Following {
+        /** Whether a further subscription can bring a location. */
+        default boolean isThere() {
+            return true;
+        }
+
+        /**
+         * Whether {@link #take} will soon pass on the stored location of a thing, if there is one.
+         */
+        default boolean isLoading(Id128 thing) {
+            return false;
+        }
+
         /** Subscribes to the current location of {@code thing} and to its updates. */
         void add(Trails.Thing thing);
 

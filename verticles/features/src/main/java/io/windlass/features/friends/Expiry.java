@@ -1,0 +1,92 @@
+package io.windlass.features.friends;
+
+import io.windlass.features.friends.state.Expiries;
+import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.Pair;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+
+/** The commands and events of the expiries that each side of a friendship has. */
+final class Expiry {
+    private Expiry() {}
+
+    /** A user has set an expiry; the change of the friendship follows in the same frame. */
+    @Message(value = 0x0489, format = 3)
+    record ExpirySet(Share cause, Expiries.Sides sides) implements FriendsEvent {
+        @Override
+        public void evolve(Friends state, Moment moment) {
+            state.put(cause.wish().pair(), sides, false);
+        }
+
+        @Override
+        public Answer answer(Friends state, Moment moment) {
+            return NOTHING;
+        }
+    }
+
+    /** A {@link CopyFriendship} of a friendship that has expiries. */
+    @Message(value = 0x0409, format = 3)
+    record CopyExpiries(CopyFriendship copy, Expiries.Sides sides) implements FriendsCommand {
+        @Override
+        public Outcome<Friends> decide(Friends state, Moment moment) {
+            Outcome<Friends> plain = copy.decide(state, moment);
+            return plain instanceof Outcome.Logged<Friends>
+                    ? Outcome.logged(new ExpiriesCopied(this))
+                    : plain;
+        }
+    }
+
+    /** The second user's partition has stored a copy of a friendship with its expiries. */
+    @Message(value = 0x048A, format = 3)
+    record ExpiriesCopied(CopyExpiries cause) implements FriendsEvent {
+        @Override
+        public void evolve(Friends state, Moment moment) {
+            new FriendshipCopied(cause.copy()).evolve(state, moment);
+            state.put(cause.copy().pair(), cause.sides(), true);
+        }
+
+        @Override
+        public Answer answer(Friends state, Moment moment) {
+            return NOTHING;
+        }
+    }
+
+    /** Hides the user whose expiry is the earlier one, unless a renewal has overtaken it. */
+    @Message(value = 0x040A, format = 3)
+    record ExpireSharing(Pair pair) implements FriendsCommand {
+        @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Friends> decide(Friends state, Moment moment) {
+            Expiries.Sides sides = state.sides(pair);
+            return sides.early() <= moment.timeNanos()
+                    ? Outcome.logged(
+                            new SharingExpired(
+                                    this, sides.first().equals(Optional.of(sides.early()))))
+                    : Outcome.answered(FriendsEvent.NOTHING);
+        }
+    }
+
+    /** One user's precision is off, and that user follows the friend's expiry. */
+    @Message(value = 0x048B, format = 3)
+    record SharingExpired(ExpireSharing cause, boolean isFirst) implements FriendsEvent {
+        @Override
+        public void evolve(Friends state, Moment moment) {
+            Pair pair = cause.pair();
+            state.put(
+                    state.friendship(pair).orElseThrow().hiding(isFirst, moment.timeNanos()), pair);
+            state.put(pair, state.sides(pair).with(isFirst, Optional.empty()), false);
+        }
+
+        @Override
+        public Answer answer(Friends state, Moment moment) {
+            return NOTHING;
+        }
+    }
+}

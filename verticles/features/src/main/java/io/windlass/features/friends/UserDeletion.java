@@ -1,0 +1,165 @@
+package io.windlass.features.friends;
+
+import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.Friendship;
+import io.windlass.features.friends.state.Pair;
+import io.windlass.features.friends.state.UserId;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Deletes a user: first the friendships, in the partitions that own them, then the rest. Each step
+ * is idempotent, so a client repeats a request that has failed.
+ */
+record UserDeletion(UserId user) implements Plan<Friends> {
+    /** The friendships that one command ends. */
+    private static final int STEP = 200;
+
+    /** The answer. */
+    record Deleted(@Property(value = "The user.", example = "u1") String userId)
+            implements RecordDocument {}
+
+    @Override
+    public Step<Friends> begin(int partitions) {
+        return unfriend(0, partitions);
+    }
+
+    private Step<Friends> unfriend(int partition, int partitions) {
+        if (partition == partitions) {
+            return new Submit<>(user.home(partitions), new DeleteUser(user), Done::new);
+        }
+        List<String> friends = new ArrayList<>();
+        return new Ask<>(
+                Map.of(partition, new FindOwned(user).into(friends::addAll)),
+                Plan.ifAccepted(
+                        () ->
+                                friends.isEmpty()
+                                        ? unfriend(partition + 1, partitions)
+                                        : new Submit<>(
+                                                partition,
+                                                new UnfriendAll(user, List.copyOf(friends)),
+                                                Plan.ifAccepted(
+                                                        () -> unfriend(partition, partitions)))));
+    }
+
+    /** Finds some of the user's friends whose friendships this partition owns. */
+    private record FindOwned(UserId user) implements RowLookup<Friends, List<String>> {
+        @Override
+        public List<String> read(Friends committed, Moment now) {
+            return committed.graph().shownTo(user.key()).stream()
+                    .map(committed::friendId)
+                    .filter(
+                            friend ->
+                                    isOwned(
+                                            committed,
+                                            Pair.of(user.tenant(), user.userId(), friend)))
+                    .limit(STEP)
+                    .toList();
+        }
+    }
+
+    private static boolean isOwned(Friends state, Pair pair) {
+        return state.friendship(pair)
+                .filter(one -> one.state().isFriendship() && one.state() != Friendship.State.COPY)
+                .isPresent();
+    }
+
+    /** Ends those of the friendships that this partition owns. */
+    @Message(value = 0x040B, format = 3)
+    record UnfriendAll(UserId user, List<String> friends) implements FriendsCommand {
+        @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Friends> decide(Friends state, Moment moment) {
+            List<Event<Friends>> events =
+                    friends.stream()
+                            .distinct()
+                            .map(friend -> Pair.of(user.tenant(), user.userId(), friend))
+                            .filter(pair -> isOwned(state, pair))
+                            .<Event<Friends>>map(
+                                    pair ->
+                                            new Unfriended(
+                                                    new Unfriend(
+                                                            pair,
+                                                            pair.first().equals(user.userId()))))
+                            .toList();
+            return events.isEmpty()
+                    ? Outcome.answered(FriendsEvent.NOTHING)
+                    : new Outcome.Logged<>(events);
+        }
+    }
+
+    /** Erases the profile, the last location and the history. */
+    @Message(value = 0x040C, format = 3)
+    record DeleteUser(UserId user) implements FriendsCommand {
+        @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Friends> decide(Friends state, Moment moment) {
+            return Outcome.logged(new UserDeleted(this));
+        }
+    }
+
+    /** A user was deleted. */
+    @Message(value = 0x048C, format = 3)
+    record UserDeleted(DeleteUser cause) implements FriendsEvent {
+        @Override
+        public void evolve(Friends state, Moment moment) {
+            state.delete(cause.user(), moment);
+        }
+
+        @Override
+        public Answer answer(Friends state, Moment moment) {
+            return Answer.done(new Deleted(cause.user().userId()));
+        }
+    }
+
+    /**
+     * Removes the tombstone of the deletion at {@code sequence}, unless a later one has replaced
+     * it.
+     */
+    @Message(value = 0x040D, format = 3)
+    record ForgetDeletion(UserId user, long sequence) implements FriendsCommand {
+        @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Friends> decide(Friends state, Moment moment) {
+            return state.deleted(user.key()).filter(one -> one.sequence() == sequence).isPresent()
+                    ? Outcome.logged(new DeletionForgotten(this))
+                    : Outcome.answered(FriendsEvent.NOTHING);
+        }
+    }
+
+    /** The tombstone of a deleted user was removed. */
+    @Message(value = 0x048D, format = 3)
+    record DeletionForgotten(ForgetDeletion cause) implements FriendsEvent {
+        @Override
+        public void evolve(Friends state, Moment moment) {
+            state.forgetDeleted(cause.user().key());
+        }
+
+        @Override
+        public Answer answer(Friends state, Moment moment) {
+            return NOTHING;
+        }
+    }
+}

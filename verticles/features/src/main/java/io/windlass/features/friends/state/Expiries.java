@@ -1,0 +1,64 @@
+package io.windlass.features.friends.state;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Tenant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The expiries that the two users of a friendship have set. A user who has set none follows the
+ * other. Without this row, both follow {@link Friendship#endNanos}, which is always the later one.
+ *
+ * @param isCopy whether this partition leaves the timer to that of the first user
+ */
+public record Expiries(Users users, @Tenant int tenant, Sides sides, boolean isCopy) {
+    static final RecordTable<Users, Expiries> ROWS =
+            RecordTable.of("friendship-expiries", Users.class, Expiries.class);
+
+    /** The keys of the first and the second user. */
+    public record Users(Id128 first, Id128 second) {
+        static Users of(Pair pair) {
+            return new Users(pair.firstKey(), pair.secondKey());
+        }
+    }
+
+    /** Each in nanoseconds since 1970, or {@link Long#MAX_VALUE} for never. */
+    public record Sides(Optional<Long> first, Optional<Long> second) {
+        public static final Sides NONE = new Sides(Optional.empty(), Optional.empty());
+
+        /** The expiry that this user has set. */
+        public Optional<Long> own(boolean isFirst) {
+            return isFirst ? first : second;
+        }
+
+        /**
+         * The time until which this user is shown, in a friendship that ends at {@code endNanos}.
+         */
+        public long until(boolean isFirst, long endNanos) {
+            return own(isFirst).orElse(endNanos);
+        }
+
+        public Sides with(boolean isFirst, Optional<Long> nanos) {
+            return isFirst ? new Sides(nanos, second) : new Sides(first, nanos);
+        }
+
+        /** The later expiry; empty if neither user has set one. */
+        public Optional<Long> last() {
+            return Stream.concat(first.stream(), second.stream()).max(Long::compare);
+        }
+
+        /**
+         * When one user stops sharing while the other goes on; {@link Long#MAX_VALUE} for never.
+         */
+        public long early() {
+            return first.isPresent() && second.isPresent() && !first.equals(second)
+                    ? Math.min(first.get(), second.get())
+                    : Long.MAX_VALUE;
+        }
+    }
+
+    long wakeNanos() {
+        return isCopy ? Long.MAX_VALUE : sides.early();
+    }
+}

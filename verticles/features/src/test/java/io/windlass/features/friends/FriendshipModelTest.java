@@ -1,0 +1,187 @@
+package io.windlass.features.friends;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.base.wire.Timestamps;
+import io.windlass.features.friends.state.Friends;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.Errand;
+import io.windlass.kernel.feature.contract.CalledGroup;
+import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.feature.contract.Members;
+import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.query.Question;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** An application changes the friendships of users in three partitions, against a model. */
+class FriendshipModelTest {
+    private static final String USER = " /v1/users/{user_id}";
+    private static final String FRIEND = USER + "/friends/{friend_id}";
+    private static final List<String> USERS = List.of("ann", "ben", "cy", "dora");
+    private static final long NEVER = Long.MAX_VALUE;
+    private static final long HOUR = Duration.ofHours(1).toNanos();
+
+    private final FriendsFeature feature = new FriendsFeature();
+    private final CalledGroup<Friends> group = CalledGroup.of(feature, 3);
+    private final Map<List<String>, Side> sides = new HashMap<>();
+
+    /** The time of the partitions, but for the milliseconds that their events take. */
+    private long now = 1_800_000_000_000_000_000L;
+
+    /**
+     * @param end empty while the side follows the friend's
+     */
+    private record Side(String precision, Optional<Long> end) {}
+
+    @Seeds(30)
+    void eachSideKeepsItsOwnPrecisionAndExpiry(long seed) {
+        Random random = new Random(seed);
+        for (int step = 0; step < 60; step++) {
+            List<String> users = new ArrayList<>(USERS);
+            Collections.shuffle(users, random);
+            String user = users.get(0);
+            int dice = random.nextInt(20);
+            if (dice == 0) {
+                group.call("DELETE" + USER, "user_id", user);
+                sides.keySet().removeIf(pair -> pair.contains(user));
+            } else if (dice < 5) {
+                group.partitions().forEach(run -> run.pass(HOUR));
+                now += HOUR;
+                expire();
+            } else {
+                put(user, users.get(1), random);
+            }
+            carry();
+            USERS.forEach(one -> USERS.forEach(other -> check(one, other)));
+        }
+    }
+
+    @Test
+    void aDeletedUserWithMoreFriendsThanOneStepEndsLeavesOnlyAHash() {
+        group.call("PUT" + USER, "user_id", "max", "name", "Max");
+        for (int i = 0; i < 450; i++) {
+            String friend = (i % 3 == 0 ? "z" : i % 3 == 1 ? "a" : "y") + i;
+            group.call(
+                    "PUT" + FRIEND,
+                    "user_id",
+                    "max",
+                    "friend_id",
+                    friend,
+                    "expires_at",
+                    FieldType.NULL);
+        }
+
+        Answer answer = group.call("DELETE" + USER, "user_id", "max");
+
+        assertEquals(Map.of("user_id", "max"), Members.of(((Answer.Accepted) answer).document()));
+        carry();
+        group.partitions().forEach(run -> run.pass(HOUR));
+        for (int round = 0; round < 5; round++) {
+            group.partitions().forEach(run -> run.pass(1));
+            carry();
+        }
+        Map<String, Long> rows = new HashMap<>();
+        for (LiveRun<Friends> run : group.partitions()) {
+            feature.tables()
+                    .forEach(
+                            table ->
+                                    rows.merge(
+                                            table.name(),
+                                            run.tables().committed().rows(table).count(),
+                                            Long::sum));
+        }
+        rows.values().removeIf(count -> count == 0);
+        assertEquals(Map.of("erased-locations", 1L), rows);
+    }
+
+    private void put(String user, String friend, Random random) {
+        List<Object> fields = new ArrayList<>(List.of("user_id", user, "friend_id", friend));
+        Side fresh = new Side("exact", Optional.empty());
+        sides.putIfAbsent(List.of(friend, user), fresh);
+        Side side = sides.getOrDefault(List.of(user, friend), fresh);
+        if (random.nextBoolean()) {
+            side = new Side(List.of("exact", "coarse", "off").get(random.nextInt(3)), side.end());
+            fields.addAll(List.of("precision", side.precision()));
+        }
+        if (random.nextBoolean()) {
+            int hours = random.nextInt(4);
+            long end = hours == 0 ? NEVER : now + hours * HOUR - HOUR / 2;
+            side = new Side(side.precision(), Optional.of(end));
+            fields.addAll(
+                    List.of("expires_at", hours == 0 ? FieldType.NULL : Timestamps.format(end)));
+        }
+        sides.put(List.of(user, friend), side);
+        assertEquals(expected(user, friend), members(group.call("PUT" + FRIEND, fields.toArray())));
+    }
+
+    private void expire() {
+        Map<List<String>, Long> ends = new HashMap<>();
+        sides.keySet().forEach(pair -> ends.put(pair, end(pair.get(0), pair.get(1))));
+        ends.forEach(
+                (pair, end) -> {
+                    if (end <= now && ends.get(List.of(pair.get(1), pair.get(0))) <= now) {
+                        sides.remove(pair);
+                    } else if (end <= now) {
+                        sides.put(pair, new Side("off", Optional.empty()));
+                    }
+                });
+    }
+
+    private long end(String user, String friend) {
+        return sides.get(List.of(user, friend))
+                .end()
+                .or(() -> sides.get(List.of(friend, user)).end())
+                .orElse(NEVER);
+    }
+
+    private String expected(String user, String friend) {
+        if (!sides.containsKey(List.of(user, friend))) {
+            return "not-friends";
+        }
+        long end = end(user, friend);
+        return sides.get(List.of(user, friend)).precision()
+                + " "
+                + (end == NEVER ? null : Timestamps.format(end));
+    }
+
+    private void check(String user, String friend) {
+        assertEquals(
+                expected(user, friend),
+                members(group.call("GET" + FRIEND, "user_id", user, "friend_id", friend)),
+                user + " to " + friend);
+    }
+
+    private static String members(Answer answer) {
+        if (answer instanceof Answer.Accepted accepted) {
+            Map<String, Object> members = Members.of(accepted.document());
+            return members.get("precision") + " " + members.get("expires_at");
+        }
+        return JsonText.of(answer).split(" ", 2)[0];
+    }
+
+    private void carry() {
+        for (LiveRun<Friends> run : group.partitions()) {
+            run.commitAll();
+            List<Errand<Friends>> errands = new ArrayList<>();
+            run.ask(
+                    (Question<Friends>)
+                            (rows, moment) -> Lookup.done(errands::addAll, feature.errands(rows)));
+            for (Errand<Friends> errand : errands) {
+                group.submit(new Verb.Intent<>(errand.to(), errand.command()));
+                group.submit(new Verb.Intent<>(errand.from(), errand.then()));
+            }
+        }
+    }
+}
