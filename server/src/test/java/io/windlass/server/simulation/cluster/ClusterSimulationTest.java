@@ -65,7 +65,8 @@ class ClusterSimulationTest {
                 2_147,
                 1_798_347_000_034L,
                 1_798_348_000_333L,
-                1_798_349_004_798L
+                1_798_349_004_798L,
+                1_798_349_006_561L
             })
     void aSeedWithMovesThatHasFoundSomethingStaysGreen(long seed) {
         assertEquals(Optional.empty(), PlacedSimulation.run(seed).failure());

@@ -108,6 +108,10 @@ public final class Holdings extends AbstractList<Life> implements ReplicaHost {
         return used.get(index).stream().mapToLong(Life::committed).max().orElseThrow();
     }
 
+    long oldest(int index) {
+        return used.get(index).stream().mapToLong(Life::oldest).max().orElseThrow();
+    }
+
     boolean reachesAll() {
         return IntStream.range(0, size()).allMatch(index -> find(index).isPresent());
     }

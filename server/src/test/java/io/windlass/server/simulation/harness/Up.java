@@ -58,6 +58,11 @@ public final class Up {
                 .orElseGet(() -> lives.get(index).committed());
     }
 
+    /** The oldest event that all replicas have which have served it a partition. */
+    public long oldest(int index) {
+        return holdings.map(own -> own.oldest(index)).orElseGet(() -> lives.get(index).oldest());
+    }
+
     public boolean isOpen() {
         if (holdings.isPresent() && !holdings.get().reachesAll()) {
             return false;

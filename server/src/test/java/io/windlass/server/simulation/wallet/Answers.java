@@ -93,7 +93,7 @@ public final class Answers {
                     malformed.code().equals(Malformed.POSITION_EXPIRED),
                     () -> call + " is malformed: " + text);
             int asked = node.home(call);
-            expired(ledgers.get(asked), call.id(), node.life(asked));
+            expired(ledgers.get(asked), call.id(), node.oldest(asked));
             return true;
         }
         int home = call.isPrepared() ? partition(reply) : node.home(call);
@@ -138,10 +138,10 @@ public final class Answers {
     }
 
     /** A duplicate gets its original answer as long as the log has the event. */
-    static void expired(Ledger ledger, Ledger.Id id, Life life) {
+    static void expired(Ledger ledger, Ledger.Id id, long oldest) {
         long sequence = ledger.outcome(id).map(Ledger.Outcome::sequence).orElse(0L);
         Violation.unless(
-                sequence < life.oldest(),
+                sequence < oldest,
                 () -> "I7: " + id + " is refused, whose event is kept: " + sequence);
     }
 

@@ -55,7 +55,7 @@ final class PackedAnswers {
         }
         int home = node.home(parcel.call());
         if (told.code() == PackedResults.POSITION_EXPIRED) {
-            Answers.expired(ledgers.get(home), parcel.call().id(), node.life(home));
+            Answers.expired(ledgers.get(home), parcel.call().id(), node.oldest(home));
             return;
         }
         boolean isOther = MISMATCH.equals(words.get(told.code()));
