@@ -1,6 +1,7 @@
 package io.windlass.server.it.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +53,31 @@ class AlertsIT {
                 kinds -> !kinds.contains("message"));
     }
 
+    private static void receiversKeepTheirSecretsAndCallUploadedTemplates(
+            Client http, SmallMailServer mail) throws InterruptedException {
+        String receiver =
+                """
+                email_configs:
+                  - {to: team@example.org, from: node@example.org, smarthost: "127.0.0.1:%d",
+                     require_tls: false, auth_username: ann, auth_password: hunter2,
+                     headers: {Subject: '{{ template "team" . }}'}}
+                """
+                        .formatted(mail.port());
+        String warned = http.put("/v1/receivers/team", receiver).expect(200).json().toString();
+        assertTrue(warned.contains("the template team is not defined"), warned);
+        String file = "/v1/alert-templates/team.tmpl";
+        http.put(file, "{{ define \"team\" }}").expect(400);
+        http.put(file, "{{ define \"team\" }}For {{ .Receiver }}{{ end }}").expect(200);
+        http.get("/v1/alert-templates").has("/templates/0/name", "team.tmpl");
+        http.post("/v1/receivers/team/test", "").has("/messages/0/result", "ok");
+        assertTrue(next(mail).contains("Subject: For team\n"));
+        for (String path : List.of("/v1/receivers", "/v1/alert-entries/0")) {
+            assertFalse(http.get(path).expect(200).json().toString().contains("hunter2"), path);
+        }
+        http.delete(file).expect(200);
+        http.get(file).expect(404);
+    }
+
     @Test
     void aKilledNodeNeitherForgetsNorRepeatsAMail() throws Exception {
         try (SmallMailServer mail = new SmallMailServer()) {
@@ -60,6 +87,7 @@ class AlertsIT {
                 Client http = server.client();
                 http.put("/v1/receivers/ops", "{\"email\":{\"to\":[\"ops@example.org\"]}}")
                         .expect(200);
+                receiversKeepTheirSecretsAndCallUploadedTemplates(http, mail);
                 http.put("/v1/routes/all", "{\"receiver\":\"ops\",\"group_wait_seconds\":0}")
                         .expect(200);
                 http.put("/v1/routes/none", "{\"receiver\":\"nobody\"}")

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.HttpOptions.Secret;
+import io.windlass.metrics.alerting.notify.AlertGroup;
+import io.windlass.metrics.alerting.notify.GroupedAlert;
 import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alerting.notify.Notification.Way;
 import io.windlass.metrics.alerting.notify.NotificationSender;
@@ -23,6 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -169,6 +174,99 @@ class DeliveriesTest {
         node.requests.get(3).answer(400);
 
         assertEquals(Set.of(), board().messages.keySet());
+    }
+
+    /** Logs what the receiver "ops" makes of alerts on {@code hosts} hosts. */
+    private void tell(String definition, int hosts, boolean isFiring, int seconds) {
+        entries.change(0, new Change(Kind.RECEIVER, "ops", definition));
+        long now = START + seconds * 1_000L;
+        List<GroupedAlert> alerts =
+                IntStream.range(0, hosts)
+                        .mapToObj(i -> Map.of("alertname", "Down", "instance", "h" + i))
+                        .map(
+                                labels ->
+                                        new GroupedAlert(
+                                                labels, Map.of(), isFiring, START, now, "", ""))
+                        .toList();
+        AlertGroup group =
+                new AlertGroup("ops", "g", "{}:{}", Map.of(), alerts, "" + seconds, "", now, true);
+        for (Notification one :
+                board().receivers.get("ops").integrations().get(0).notifications(group)) {
+            entries.change(0, new Change(Kind.MESSAGE, one.id(), Json.write(one)));
+        }
+    }
+
+    private static String pager(String key) {
+        return "{\"pagerduty_configs\":[{\"url\":\"%s\",\"routing_key\":\"%s\"}]}"
+                .formatted(URL, key);
+    }
+
+    private List<String> posted(String member) {
+        return node.requests.stream()
+                .map(one -> Json.tree(one.call().body()).path(member).asText())
+                .toList();
+    }
+
+    @Test
+    void aResolutionWaitsForTheTriggerThatIsRetriedWithTheKeyOfThatTime() {
+        tell(pager("wrong"), 1, true, 0);
+        round(first, 0);
+        node.requests.get(0).answer(503);
+        tell(pager("right"), 1, false, 5);
+        round(first, 5);
+        round(first, 10);
+        round(first, 11);
+        node.requests.get(1).answer(202);
+        round(first, 12);
+
+        assertEquals(List.of("trigger", "trigger", "resolve"), posted("event_action"));
+        assertEquals(List.of("wrong", "right", "right"), posted("routing_key"));
+    }
+
+    @Test
+    void twoThousandAlertsAreOnePostOfAnotherLeaderAndLeaveNothingBehind() {
+        tell("{\"webhook\":{\"url\":\"" + URL + "\"}}", 2_000, true, 0);
+        round(first, 0);
+        round(second, 10);
+        node.requests.get(1).answer(200);
+        round(second, 11);
+
+        assertEquals(2, node.requests.size());
+        assertEquals(2_000, Json.tree(node.requests.get(1).call().body()).path("alerts").size());
+        assertEquals(Set.of(), board().messages.keySet());
+    }
+
+    @Test
+    void failedAndAbandonedMessagesAreCountedByIntegration() {
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        first.meters().register(registry);
+        tell(pager("key"), 1, true, 0);
+        round(first, 0);
+        node.requests.get(0).answer(500);
+        entries.change(0, new Change(Kind.RECEIVER, "ops", ""));
+        round(first, 10);
+        call();
+        node.requests.get(1).answer(200);
+
+        Map<String, List<Integer>> counts =
+                Map.of(
+                        "pagerduty",
+                        List.of(2, 2, 1),
+                        "phone",
+                        List.of(1, 0, 0),
+                        "slack",
+                        List.of(0, 0, 0));
+        counts.forEach(
+                (integration, expected) ->
+                        assertEquals(
+                                expected,
+                                Stream.of("", ".failed", ".dropped")
+                                        .map(
+                                                end ->
+                                                        registry.get("windlass.notifications" + end)
+                                                                .tag("integration", integration))
+                                        .map(meter -> (int) meter.functionCounter().count())
+                                        .toList()));
     }
 
     @Test

@@ -20,6 +20,7 @@ final class GroupData {
 
     private static final long STEPS = 200_000;
     private static final long STEPS_PER_ALERT = 1_000;
+    private static final long STEPS_MAX = 4_000_000;
 
     private GroupData() {}
 
@@ -56,7 +57,7 @@ final class GroupData {
         Map<String, Object> json = json(group, quoted(group.receiver()));
         Map<String, Object> fields = capitalized(json);
         fields.put("Alerts", group.alerts().stream().map(GroupData::struct).toList());
-        long steps = STEPS + STEPS_PER_ALERT * group.alerts().size();
+        long steps = Math.min(STEPS_MAX, STEPS + STEPS_PER_ALERT * group.alerts().size());
         return library.over(new TemplateStruct(fields, json), group.now(), steps);
     }
 

@@ -25,6 +25,7 @@ public record GroupedAlert(
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
     private static final int SEPARATOR = 0xff;
+    private static final long FRAME_CHARS = 200;
 
     /** The order of Alertmanager: by job, by instance, then by all labels. */
     static final Comparator<GroupedAlert> ORDER =
@@ -68,6 +69,14 @@ public record GroupedAlert(
             hash = (hash ^ Byte.toUnsignedInt(next)) * FNV_PRIME;
         }
         return (hash ^ SEPARATOR) * FNV_PRIME;
+    }
+
+    /** About the length of its text. */
+    long chars() {
+        return FRAME_CHARS
+                + labels.toString().length()
+                + annotations.toString().length()
+                + generatorUrl.length();
     }
 
     GroupedAlert withoutAnnotations() {

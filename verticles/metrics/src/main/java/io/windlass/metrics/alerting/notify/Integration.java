@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 public final class Integration {
     private static final int ID_CHARS = 16;
 
+    /** The alerts of one mail. Its text stays within the limits of templates and of relays. */
+    private static final int MAIL_CHARS_MAX = 2_000_000;
+
     private final String key;
     private final boolean sendsResolved;
     private final Channel channel;
@@ -66,6 +69,10 @@ public final class Integration {
 
     /** Empty if a message is too long. */
     private Optional<List<Notification>> rendered(AlertGroup group) {
+        if (channel.way() == Notification.Way.EMAIL
+                && group.alerts().stream().mapToLong(GroupedAlert::chars).sum() > MAIL_CHARS_MAX) {
+            return Optional.empty();
+        }
         List<Notification> entries = new ArrayList<>();
         for (Notification message : messages(group)) {
             if (message.fits()) {

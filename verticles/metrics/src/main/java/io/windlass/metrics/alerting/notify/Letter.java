@@ -12,6 +12,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -101,18 +102,29 @@ record Letter(
                         .setText(text.isEmpty() ? null : wrappable(text))
                         .setHtml(html.isEmpty() ? null : wrappable(html));
         String domain = sender.address().substring(sender.address().indexOf('@') + 1);
-        mail.addHeader("From", sender.header())
-                .addHeader("To", header(recipients))
-                .addHeader("Subject", encoded(subject))
-                .addHeader("Message-ID", "<" + attempt.message().id() + "@" + domain + ">")
-                .addHeader("X-Message-Id", attempt.message().id());
-        headers.forEach((name, value) -> mail.getHeaders().set(name, header(name, value)));
+        Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        all.put("From", sender.header());
+        all.put("To", header(recipients));
+        all.put("Subject", encoded(subject));
+        all.put("Message-ID", "<" + attempt.message().id() + "@" + domain + ">");
+        all.put("X-Message-Id", attempt.message().id());
+        headers.forEach((name, value) -> all.put(name, header(name, value)));
+        // The encoder refuses folded headers, so it gets only those that it would add itself.
+        StringBuilder content = new StringBuilder();
+        all.forEach(
+                (name, value) -> {
+                    if (name.matches("(?i)date|message-id")) {
+                        mail.addHeader(name, value);
+                    } else {
+                        content.append(name).append(": ").append(value).append('\n');
+                    }
+                });
         return new MailCall(
                 own.isPresent() ? attempt.tenant() : HttpCall.OF_SETTINGS,
                 relay,
                 sender.address(),
                 recipients.stream().map(Mailbox::address).toList(),
-                new MailEncoder(mail, domain).encode());
+                content.append(new MailEncoder(mail, domain).encode()).toString());
     }
 
     private static String header(List<Mailbox> mailboxes) {

@@ -120,7 +120,8 @@ final class PagerDutyChannel implements Channel {
         putItems(body, "images", images, "src", fields);
         putItems(body, "links", links, "href", fields);
         Map<String, String> custom = new TreeMap<>();
-        details.forEach((name, text) -> custom.put(name, fields.text(text)));
+        details.forEach(
+                (name, text) -> custom.put(name, Texts.cut(fields.text(text), EVENT_BYTES_MAX)));
         shown.put("custom_details", custom);
         // The details are cut rather than dropped, so the counts and the first alerts arrive.
         for (int most = EVENT_BYTES_MAX; most > 1 && isTooLong(body); most /= 2) {
