@@ -213,3 +213,47 @@ groups:
         annotations:
           summary: "The certificate {{ $labels.file }} on {{ $labels.instance }} expires within two weeks or cannot be read"
           description: "Replace the file; the node reloads it within seconds."
+
+      - alert: WindlassRulesFail
+        expr: increase(windlass_rule_evaluation_failures_total[5m]) > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Rules fail on {{ $labels.instance }}"
+          description: "Their alerts may be missing. GET /api/v1/rules shows the last error of each rule."
+
+      - alert: WindlassAlertingFails
+        expr: increase(windlass_alerting_failures_total[2m]) > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} cannot log the notifications that are due"
+          description: "The log of the node says why; if it is silent, a tenant has more groups or waiting messages than the limits allow."
+
+      - alert: WindlassNotificationsFail
+        expr: increase(windlass_notifications_failed_total[15m]) > 3
+        labels: {severity: page}
+        annotations:
+          summary: "Notifications by {{ $labels.integration }} fail on {{ $labels.instance }}"
+          description: "They are retried for a day. The log of the node names the receiver; POST /v1/receivers/NAME/test tries it."
+
+      - alert: WindlassNotificationsDropped
+        expr: increase(windlass_notifications_dropped_total[1h]) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} has given up notifications by {{ $labels.integration }}"
+          description: "The receiver refused them, or failed for a day. The log of the node names it."
+
+      - alert: WindlassAlertsRefused
+        expr: increase(windlass_alerts_refused_total[1h]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} refuses alerts that other programs post"
+          description: "They are malformed, too long or too many. The sender gets the reason with a 400."
+
+      - alert: WindlassSeriesRefused
+        expr: increase(windlass_samples_of_refused_series_total[15m]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} refuses series, so rules and graphs lack their samples"
+          description: "GET /v1/cardinality names the largest metrics. Drop labels, or raise metrics.series or the memory."

@@ -30,6 +30,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -238,6 +240,33 @@ class ProductionIT {
         } finally {
             prometheus.destroyForcibly().onExit().join();
         }
+    }
+
+    @Test
+    void aStormOfAlertsGoesThroughATenantsAlertmanagerFileWhileTheApiAnswers() {
+        String file = "/v1/alertmanager-config";
+        String yaml =
+                """
+                route: {receiver: quiet, group_by: [rack], group_wait: 0s}
+                receivers: [{name: quiet}]
+                """;
+        cluster.client(1, OTHER).send("PUT", file, "application/yaml", yaml).expect(200);
+        cluster.client(2, ONE).get(file).expect(404);
+        for (int rack = 0; rack < 20; rack++) {
+            String alert = "{\"labels\":{\"rack\":\"r" + rack + "\",\"host\":\"h%d\"}}";
+            String alerts =
+                    IntStream.range(0, 100)
+                            .mapToObj(alert::formatted)
+                            .collect(Collectors.joining(",", "[", "]"));
+            cluster.client(1 + rack % 3, OTHER).post("/api/v2/alerts", alerts).expect(200);
+            cluster.client(3 - rack % 3, OTHER).get("/api/v2/silences").expect(200);
+        }
+        for (int node = 1; node <= 3; node++) {
+            Client http = cluster.client(node, OTHER);
+            assertEquals(2_000, http.get("/api/v2/alerts").expect(200).json().size());
+            assertEquals(20, http.get("/api/v2/alerts/groups").expect(200).json().size());
+        }
+        cluster.client(3, OTHER).delete(file).expect(200);
     }
 
     @Test

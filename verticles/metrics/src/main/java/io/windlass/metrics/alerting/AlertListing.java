@@ -1,5 +1,6 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matcher;
 import io.windlass.metrics.promql.Matchers;
@@ -12,6 +13,8 @@ import java.util.function.LongConsumer;
 
 /** The firing alerts that pass the filters of a request, as the API of Alertmanager shows them. */
 final class AlertListing {
+    private static final long GROUPS_CHARS_MAX = 32 << 20;
+
     private final long now = System.currentTimeMillis();
     private final AlertState board;
     private final AlertRequest query;
@@ -68,9 +71,15 @@ final class AlertListing {
         List<RoutedGroup> groups = new ArrayList<>(RoutedGroup.all(board, selected));
         groups.sort(Comparator.comparing(RoutedGroup::labels, Labels::compareTo));
         List<Map<String, Object>> all = new ArrayList<>();
+        long chars = 0;
         for (RoutedGroup group : groups) {
             List<String> mutedBy = group.route().schedule().mutedBy(now);
             if (isWanted(group.route()) && (mutedBy.isEmpty() || query.isWanted("muted"))) {
+                chars += group.alerts().stream().mapToLong(AlertListing::chars).sum();
+                if (chars > GROUPS_CHARS_MAX) {
+                    throw AlertingException.invalid(
+                            "the groups have more than 32 MB: ask with filter or receiver");
+                }
                 Map<String, Object> shown = new LinkedHashMap<>();
                 shown.put("labels", group.labels().asMap());
                 shown.put("receiver", Map.of("name", group.route().receiver()));
@@ -80,6 +89,14 @@ final class AlertListing {
             }
         }
         return all;
+    }
+
+    /** About the length of a shown alert. */
+    private static long chars(SentAlert alert) {
+        return 400L
+                + alert.labels().bytes()
+                + alert.generatorUrl().length()
+                + alert.alert().annotations().toString().length();
     }
 
     private Map<String, Object> shown(SentAlert alert, List<String> mutedBy) {

@@ -165,7 +165,9 @@ public final class AlertRounds {
         endEscalations(board, now);
         if (RoundCommit.log(entries, tenant, board)) {
             deliveries.send(tenant, board, now, System.currentTimeMillis());
-            relays.computeIfAbsent(tenant, first -> new AlertmanagerClient(tenant, outside))
+            relays.computeIfAbsent(
+                            tenant,
+                            first -> new AlertmanagerClient(tenant, outside, notificationMeters()))
                     .run(board, externalUrl(), now);
         } else {
             boards.remove(tenant);

@@ -10,6 +10,7 @@ import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.Globals;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.config.Section;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -243,8 +244,10 @@ final class AlertState {
 
     /** Whether the log takes a group with its messages. A refusal would fail the whole round. */
     boolean hasRoom(NotifiedGroup notice, List<Notification> fresh) {
-        long pages = notice.entries().keySet().stream().filter(name -> !isStored(name)).count();
-        return messages.size() + fresh.size() <= ENTRIES_MAX
+        Map<String, String> entries = notice.entries();
+        long pages = entries.keySet().stream().filter(name -> !isStored(name)).count();
+        return entries.get(notice.key()).length() <= Entry.TEXT_CHARS_MAX
+                && messages.size() + fresh.size() <= ENTRIES_MAX
                 && snapshot.of(Kind.GROUP).size() + addedGroups + pages <= ENTRIES_MAX;
     }
 
@@ -323,6 +326,8 @@ final class AlertState {
         String key = kind + "/" + name;
         removed += text.isEmpty() ? 1 : 0;
         changes.remove(key);
-        changes.put(key, new Change(kind, name, text));
+        // Half of a surrogate pair becomes a question mark; the log would refuse the whole command.
+        String whole = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+        changes.put(key, new Change(kind, name, whole));
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.metrics.alerting;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.metrics.alerting.notify.GroupedAlert;
+import io.windlass.metrics.alerting.notify.NotificationMeters;
 import io.windlass.metrics.config.Json;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ final class AlertmanagerClient {
 
     private final int tenant;
     private final Outside outside;
+    private final NotificationMeters meters;
     private final Map<String, Posted> posted = new ConcurrentHashMap<>();
 
     /**
@@ -34,7 +36,8 @@ final class AlertmanagerClient {
      */
     private record Posted(String url, List<String> states, long dueMillis, boolean isHeld) {}
 
-    AlertmanagerClient(int tenant, Outside outside) {
+    AlertmanagerClient(int tenant, Outside outside, NotificationMeters meters) {
+        this.meters = meters;
         this.tenant = tenant;
         this.outside = outside;
     }
@@ -88,6 +91,7 @@ final class AlertmanagerClient {
                             alerts.subList(from, to).stream().map(SentAlert::grouped).toList(),
                             now),
                     result -> {
+                        meters.count(NotificationMeters.ALERTMANAGER, result.isSuccess(), false);
                         if (!result.isSuccess()) {
                             LOG.warn("Alertmanager of {} fails: {}", receiver, result.words());
                             long asked = result.retryAfterSeconds() * 1_000;

@@ -8,6 +8,7 @@ import io.windlass.metrics.alerting.notify.Integration;
 import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alerting.notify.Receiver;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,9 @@ final class Dispatcher {
     /** Adds the due notifications to the board; false if some have to wait for room on the log. */
     boolean run() {
         Set<String> seen = new HashSet<>();
-        for (RoutedGroup routed : RoutedGroup.all(board, alerts)) {
+        Collection<RoutedGroup> groups = RoutedGroup.all(board, alerts);
+        lacksRoom = RoutedGroup.isFull(groups);
+        for (RoutedGroup routed : groups) {
             Map<String, String> labels = routed.labels().asMap();
             String key = NotifiedGroup.key(routed.route().id(), labels);
             seen.add(key);
@@ -187,6 +190,11 @@ final class Dispatcher {
 
     private void flush(Group group, boolean isEarly) {
         NotifiedGroup before = group.notice();
+        if (board.messages.size() >= AlertState.ENTRIES_MAX) {
+            // Spares the rendering, which each round would repeat.
+            lacksRoom = true;
+            return;
+        }
         List<Notification> messages = new ArrayList<>();
         Told told = tell(group, true, messages);
         Told others = integrations(group, false).isEmpty() ? null : tell(group, false, messages);

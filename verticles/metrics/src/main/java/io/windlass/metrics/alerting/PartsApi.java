@@ -62,7 +62,12 @@ public final class PartsApi {
         Json.checkMembers(body, part.getClass());
         String text = Json.write(part);
         checkSize(text);
-        entries.change(query.tenant(), new Change(kind, query.name(), text));
+        Change change = new Change(kind, query.name(), text);
+        if (part instanceof AlertRoute route && route.resolveAtOnce() != null) {
+            entries.changeInFormat3(query.tenant(), List.of(change));
+        } else {
+            entries.change(query.tenant(), change);
+        }
         return shown(query.name(), text);
     }
 

@@ -92,6 +92,14 @@ public final class ReceiversApi {
                 .setAll((ObjectNode) Receivers.masked(Json.tree(text)));
     }
 
+    public AlertResponse get(AlertRequest query) {
+        String text = of(query, Kind.RECEIVER).get(query.name());
+        if (text == null) {
+            throw AlertingException.unknown("there is no receiver " + query.name());
+        }
+        return AlertResponse.ok(shown(query.name(), text));
+    }
+
     public AlertResponse list(AlertRequest query) {
         List<JsonNode> all = new ArrayList<>();
         of(query, Kind.RECEIVER).forEach((name, text) -> all.add(shown(name, text)));

@@ -93,6 +93,7 @@ public final class AlertHandlers {
     private void receivers(ReceiversApi receivers, PartsApi parts) {
         String receiver = "/v1/receivers/{name}";
         add("GET /v1/receivers", "Lists the receivers", Scope.OPERATE, receivers::list);
+        add("GET " + receiver, "Reads a receiver", Scope.OPERATE, receivers::get);
         add("PUT " + receiver, "Creates or replaces a receiver", Scope.OPERATE, receivers::put);
         add("DELETE " + receiver, "Deletes a receiver", Scope.OPERATE, parts::removeReceiver);
         add(

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.metrics.alerting.notify.Notification;
+import io.windlass.metrics.alerting.notify.NotificationMeters;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
@@ -363,7 +364,8 @@ class AlertingTest {
                             String end =
                                     Json.read(post.body(), JsonNode.class).at("/0/endsAt").asText();
                             validMillis.add(Silence.millis(end) - watched.now());
-                        });
+                        },
+                        new NotificationMeters());
 
         for (int second = 0; second < 180; second++) {
             disk("a", second < 120 ? 0.95 : 0.5);

@@ -30,7 +30,9 @@ class AlertmanagerConfigTest {
                 - {match: {team: db}, group_by: [], active_time_intervals: [never]}
             time_intervals: [{name: never, time_intervals: [{years: ["1999"]}]}]
             inhibit_rules: [{source_match: {a: b}, target_matchers: [c=d], equal: [e]}]
-            receivers: [{name: nobody}, {name: chat, slack_configs: [{channel: ops}]}]
+            receivers:
+              - {name: nobody, alertmanager: {url: "http://ann:hush@am:9093"}}
+              - {name: chat, slack_configs: [{channel: ops}]}
             """;
 
     private final Vertx vertx = Vertx.vertx();
@@ -88,7 +90,8 @@ class AlertmanagerConfigTest {
                     equal: [e] | equals: [e] | inhibit_rules[0].equals:
                     slack_configs | wechat_configs | receivers[1].wechat_configs:
                     {channel: ops} | {api_url_file: /etc/url} | only tenant 0
-                    {name: nobody} | {name: nobody}, {name: flat} | receivers[1].name:
+                    chat | flat | receivers[1].name:
+                    http://ann | ftp://ann | receivers[0].alertmanager.url:
                     tracing | tracking | tracking: there is no such
                     """)
     void aWrongMemberIsRefusedByItsPathAndChangesNothing(String right, String wrong, String path) {
@@ -131,7 +134,8 @@ class AlertmanagerConfigTest {
         String alerts =
                 """
                 [{"labels":{}}, {"labels":{"a":"%s"}}, {"labels":{"a":"b"},"endsAt":"soon"},
-                 {"labels":{"severity":"page","team":"db"},"generatorURL":"http://prom/graph"}]
+                 {"labels":{"severity":"page","team":"db"},"generatorURL":"http://prom/graph",
+                  "annotations":{"half":"\\ud800"}}]
                 """
                         .formatted("x".repeat(20_000));
 
@@ -162,6 +166,7 @@ class AlertmanagerConfigTest {
         assertEquals(
                 "severity=\"critical\"",
                 json(parts.route(request("e", ""))).at("/matchers/0").asText());
+        assertTrue(new ReceiversApi(rounds).get(request("flat", "")).json().contains("a@example"));
         assertEquals(1, json(api.groups(request(""))).findValues("fingerprint").size());
     }
 }

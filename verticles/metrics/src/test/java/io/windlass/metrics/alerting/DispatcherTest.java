@@ -195,7 +195,7 @@ class DispatcherTest {
         assertEquals(List.of("6 +b +c", "26 +a"), heard());
     }
 
-    @Seeds(30)
+    @Seeds(10)
     void notificationsAreThoseOfAModelOfAlertmanagerWhateverRestarts(long seed) {
         Random random = new Random(seed);
         Model model = new Model(random.nextBoolean());

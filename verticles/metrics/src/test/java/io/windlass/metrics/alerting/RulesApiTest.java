@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.vertx.core.Vertx;
+import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpOptions.Secret;
+import io.windlass.kernel.effect.RoundCall;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
 import io.windlass.metrics.alertstore.AlertsCommand;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -71,6 +74,23 @@ class RulesApiTest {
                         "",
                         new NotifierSettings.Phone("", "", Secret.NONE, ""),
                         ""));
+    }
+
+    @Test
+    void aRuleThatFailsIsCountedAndItsNeighbourFires() {
+        parts.putRules(
+                new AlertRequest(
+                        0,
+                        "file",
+                        name -> List.of(),
+                        "{rules: [{alert: Bad, expr: 'x[1m]'}, {alert: Good, expr: vector(1)}]}"));
+        CompletableFuture<CallResult> round = new CompletableFuture<>();
+        rounds.run(new RoundCall(0), round::complete);
+        round.join();
+
+        assertEquals(2, rounds.meters().evaluations.sum());
+        assertEquals(1, rounds.meters().failedEvaluations.sum());
+        assertEquals(1, new AlertState(rounds.entries().load(0)).alerts.size());
     }
 
     @AfterEach

@@ -60,10 +60,26 @@ public final class Receivers {
             if (name.isEmpty() || name.length() > 200 || all.containsKey(name)) {
                 throw receiver.invalid("name", "it has to be unique, of 1 to 200 characters");
             }
-            all.put(name, new Receiver(configured(receiver, defaults), null));
+            all.put(name, new Receiver(configured(receiver, defaults), handOver(receiver)));
             receiver.end();
         }
         return all;
+    }
+
+    /** The Alertmanager that takes over a receiver of a file; null for none. */
+    private static Receiver.Alertmanager handOver(Section receiver) {
+        if (!receiver.has("alertmanager")) {
+            return null;
+        }
+        Section target = receiver.section("alertmanager");
+        ObjectNode form = Json.MAPPER.createObjectNode();
+        form.putObject("alertmanager").put("url", target.text("url").orElse(""));
+        target.end();
+        try {
+            return ShortForms.read(form).alertmanager();
+        } catch (AlertingException malformed) {
+            throw target.invalid("url", malformed.getMessage());
+        }
     }
 
     /** Reads a receiver as {@code PUT /v1/receivers} has stored it. */
