@@ -66,13 +66,21 @@ final class AlertState {
     AlertState(Snapshot snapshot) {
         this.snapshot = snapshot;
         this.templates = snapshot.of(Kind.TEMPLATE);
+        this.scrapes = ScrapeNotes.all(snapshot);
+        this.globals =
+                read(
+                                snapshot,
+                                Map.of("", scrapes.getOrDefault(ScrapeNotes.FILE, "")),
+                                Kind.SCRAPE,
+                                (name, file) -> ScrapeNotes.globals(scrapes))
+                        .getOrDefault("", Globals.NONE);
         read(
                         snapshot,
                         StoredRules.groups(snapshot.of(Kind.RULES)),
                         Kind.RULES,
                         (name, text) -> RuleFile.stored(file(name), text))
                 .values()
-                .forEach(group -> rules.put(group.key(), group));
+                .forEach(group -> rules.put(group.key(), group.timed(globals)));
         this.config = config(snapshot);
         this.receivers = receivers(snapshot);
         routes.addAll(
@@ -95,8 +103,6 @@ final class AlertState {
         notices.replaceAll((key, notice) -> notice.joined(snapshot.of(Kind.GROUP)));
         this.messages =
                 read(snapshot, Kind.MESSAGE, (name, text) -> Json.read(text, Notification.class));
-        this.scrapes = ScrapeNotes.all(snapshot);
-        this.globals = ScrapeNotes.globals(scrapes);
     }
 
     static String file(String name) {
@@ -192,7 +198,7 @@ final class AlertState {
     }
 
     Map<String, String> externalLabels() {
-        return Map.of();
+        return globals.externalLabels();
     }
 
     /** The entries without the uncommitted changes. */

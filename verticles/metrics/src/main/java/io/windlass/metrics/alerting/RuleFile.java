@@ -18,9 +18,6 @@ import java.util.Set;
 /** Reads rule files of Prometheus: groups of rules, or one group alone. */
 final class RuleFile {
 
-    /** The pause between evaluations of a group that names none. */
-    private static final long INTERVAL_MILLIS = 15_000;
-
     private static final Set<String> RULE_MEMBERS =
             Set.of("alert", "record", "expr", "for", "keep_firing_for", "labels", "annotations");
 
@@ -103,11 +100,10 @@ final class RuleFile {
         if (checksTemplates) {
             labels.values().forEach(Template::check);
         }
-        long interval = duration(node, "interval");
         return new RuleGroup(
                 file,
                 name,
-                interval == 0 ? INTERVAL_MILLIS : Math.max(1000, interval),
+                duration(node, "interval"),
                 duration(node, "query_offset"),
                 node.path("limit").asInt(0),
                 labels,

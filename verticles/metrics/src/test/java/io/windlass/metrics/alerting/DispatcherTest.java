@@ -158,6 +158,26 @@ class DispatcherTest {
     }
 
     @Test
+    void theGlobalsOfPrometheusTimeTheRulesAndLabelTheirAlerts() {
+        watched.put(
+                Kind.CONFIG,
+                "prometheus/0",
+                "global: {evaluation_interval: 7s, external_labels: {site: x, instance: lost}}");
+        watched.rules(
+                "rules: [{alert: A, expr: up, annotations: {a: '{{ $externalLabels.site }}"
+                        + " {{ $externalURL }}'}}]");
+        up("a", 0);
+        watched.pass(20);
+
+        JsonNode alert = watched.webhooks().get(0).body().at("/alerts/0");
+        assertEquals(
+                "{\"alertname\":\"A\",\"instance\":\"a\",\"site\":\"x\"}",
+                alert.path("labels").toString());
+        assertEquals("x " + Watched.URL, alert.at("/annotations/a").asText());
+        assertEquals(7_000, watched.board().rules.get("rules/rules").intervalMillis());
+    }
+
+    @Test
     void twoThousandAlertsOfAGroupArriveAndEndOnceAcrossARestart() {
         watched.config(FILE.formatted("", true).replace("5s", "0s").replace("20s", "2s"));
         for (int value : new int[] {0, 1}) {
