@@ -85,6 +85,7 @@ public final class NodeMetrics {
                                 config.memory().pool(MemoryPart.QUERIES),
                                 hasDiskRoom),
                         new RemoteOutputs.Goals(nodes, config.metrics().forward(), out.egress()),
+                        out.retentionLog(),
                         config.access().isLegacy());
         Outside calls = out.calls();
         NodeAlerts alerts =

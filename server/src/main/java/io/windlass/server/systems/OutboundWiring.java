@@ -13,6 +13,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alertstore.AlertsFeature;
+import io.windlass.metrics.api.SharedRetention;
 import java.util.List;
 
 /**
@@ -22,6 +23,8 @@ import java.util.List;
  */
 public record OutboundWiring(
         Vertx vertx, NodeService service, List<Feature<?>> features, EgressSettings egress) {
+    private static final int RETENTION_FORMAT = 3;
+
     /** Calls to other programs and to the systems of the node. */
     public Outside calls() {
         return new OutsideCalls(
@@ -41,5 +44,13 @@ public record OutboundWiring(
                 (plan, onReply) ->
                         service.run(Features.find(features, AlertsFeature.class), plan, onReply),
                 vertx.getOrCreateContext());
+    }
+
+    /** The same log, as the retention of samples needs it. */
+    SharedRetention.Log retentionLog() {
+        return new SharedRetention.Log(
+                alertEntries(),
+                () -> service.writes(RETENTION_FORMAT),
+                () -> service.knows(Features.find(features, AlertsFeature.class)));
     }
 }

@@ -38,6 +38,7 @@ final class Layers {
                     "metrics.alerting.Entries",
                     "metrics.alerting.notify.NotifierSettings",
                     "metrics.alertstore.AlertsFeature",
+                    "metrics.api.SharedRetention",
                     "metrics.ingest.KafkaSamples",
                     "metrics.ingest.QueueSamples",
                     "metrics.remote.ClusterPeers",

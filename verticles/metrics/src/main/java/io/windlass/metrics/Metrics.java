@@ -15,6 +15,7 @@ import io.windlass.metrics.api.ApiHandler;
 import io.windlass.metrics.api.MetricsHandlers;
 import io.windlass.metrics.api.QueryApi;
 import io.windlass.metrics.api.ScrapeApi;
+import io.windlass.metrics.api.SharedRetention;
 import io.windlass.metrics.api.StoreApi;
 import io.windlass.metrics.api.Workers;
 import io.windlass.metrics.ingest.MetricMetadata;
@@ -31,6 +32,7 @@ import io.windlass.metrics.scrape.ScrapeClient;
 import io.windlass.metrics.scrape.Scraper;
 import io.windlass.metrics.scrape.Scrapes;
 import io.windlass.metrics.scrape.job.Target;
+import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStores;
 import io.windlass.metrics.tsdb.SampleTopic;
@@ -60,6 +62,7 @@ public final class Metrics {
     private final Scrapes scrapes;
     private final LongSupplier clock = System::currentTimeMillis;
     private final WorkerExecutor writer;
+    private final SharedRetention retention;
     private final StoreRun run;
     private final ClusterPeers nodes;
     private final SampleHolding holding;
@@ -90,6 +93,7 @@ public final class Metrics {
             Path directory,
             Budgets budgets,
             RemoteOutputs.Goals goals,
+            SharedRetention.Log log,
             boolean isLegacy) {
         this.vertx = vertx;
         this.nodes = goals.nodes();
@@ -101,7 +105,9 @@ public final class Metrics {
         this.queries = new QueryRoom(budgets.queries(), Workers.halfOfProcessors());
         this.write = new RemoteWrite(stores, metadata);
         this.writer = vertx.createSharedWorkerExecutor("samples", 2);
-        this.run = new StoreRun(vertx, stores);
+        this.retention =
+                new SharedRetention(log, stores, () -> nodes.isLeading() && holding.hasAll());
+        this.run = new StoreRun(vertx, stores, retention::follow);
         this.onward = new RemoteOutputs(vertx, goals, holding, stores, clock);
         Context context = vertx.getOrCreateContext();
         Scraper.Surroundings around =
@@ -181,7 +187,7 @@ public final class Metrics {
                                 write,
                                 new QueryApi(stores, metadata, queries, clock),
                                 new ScrapeApi(scrapes, alerts.scrapeNotes(), nodes),
-                                new StoreApi(stores, metadata),
+                                new StoreApi(stores, metadata, retention),
                                 forwarder,
                                 version))
                 .all();
@@ -200,6 +206,7 @@ public final class Metrics {
         Labels labels = Labels.of("job", "windlass", "instance", instance);
         Target target = Target.own(labels, OWN_INTERVAL_MILLIS);
         run.start();
+        stores.whenAdded((tenant, batch) -> foundGroup(batch));
         return onward.start()
                 .onFailure(
                         problem ->
@@ -217,6 +224,18 @@ public final class Metrics {
                                                                 new Scrape.Page(
                                                                         own.get(), "text/plain"),
                                                         false)));
+    }
+
+    /** Creating the group needs all nodes; a later change of the retention needs only most. */
+    private void foundGroup(SampleBatch added) {
+        if (!added.isOwn() && retention.isToFound(forwarder::reachesAll)) {
+            vertx.executeBlocking(
+                    () -> {
+                        retention.load();
+                        return null;
+                    },
+                    false);
+        }
     }
 
     /** Flushes and closes the files. */

@@ -69,7 +69,7 @@ public final class SampleCopy {
 
     private static List<String> names(ReadableDisk disk, String directory) throws IOException {
         return disk.list(directory).stream()
-                .filter(name -> name.matches("series|retention|[0-9-]+\\.[a-z0-9]+"))
+                .filter(name -> name.matches("series|retention|usual|[0-9-]+\\.[a-z0-9]+"))
                 .toList();
     }
 }

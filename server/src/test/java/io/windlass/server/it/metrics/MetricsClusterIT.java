@@ -108,8 +108,15 @@ class MetricsClusterIT {
             MetricsIT.await(
                     one,
                     String.format(Locale.ROOT, "count(timestamp(rows) > %f) == 12000", killed));
+            one.put("/v1/retention", "{\"hour_days\":900}").expect(200);
             // and the node that comes back has what it missed
             cluster.run("restart", "" + first);
+            Await.untilAsserted(() -> cluster.client(first).get("/-/ready").expect(200));
+            for (int node : cluster.nodes()) {
+                assertEquals(
+                        "{\"raw_days\":365,\"minute_days\":365,\"hour_days\":900}",
+                        cluster.client(node).get("/v1/retention").expect(200).body().strip());
+            }
             MetricsIT.await(cluster.client(first), "visits_total > 3 + " + before);
             String time =
                     MetricsIT.ask(one, "timestamp(visits_total) - 2").at("/0/value/1").asText();

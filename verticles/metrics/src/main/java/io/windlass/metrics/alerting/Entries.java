@@ -94,6 +94,11 @@ public final class Entries {
         return log.await(AlertLog.execution(command.tenant(), command)).isPresent();
     }
 
+    /** Sets the retention of a tenant's samples. */
+    public void retain(AlertsCommand.SetRetention command) {
+        log.await(AlertLog.execution(command.tenant(), command));
+    }
+
     /** Whether the cluster writes format 3, so that no older node meets an entry. */
     boolean isFormat3(int tenant) {
         if (!isFormat3) {

@@ -14,11 +14,13 @@ public final class Alerts {
                     Entry.Version.ROWS,
                     PushedGroups.Head.ROWS,
                     PushedGroups.Piece.ROWS,
-                    PushedGroups.Total.ROWS);
+                    PushedGroups.Total.ROWS,
+                    RetentionRow.ROWS);
 
     final Records<Entry.Id, Entry> entries;
     final Records<Entry.Tally.Key, Entry.Tally> tallies;
     final Records<Integer, Entry.Version> versions;
+    final Records<Integer, RetentionRow> retentions;
     final EntryIndex index;
     final PushedGroups pushed;
 
@@ -26,6 +28,7 @@ public final class Alerts {
         this.entries = Entry.ROWS.in(source);
         this.tallies = Entry.Tally.ROWS.in(source);
         this.versions = Entry.Version.ROWS.in(source);
+        this.retentions = RetentionRow.ROWS.in(source);
         this.index = new EntryIndex(entries);
         this.pushed = new PushedGroups(source);
     }

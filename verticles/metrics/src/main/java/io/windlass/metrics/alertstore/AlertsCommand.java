@@ -142,4 +142,27 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
                                             <= one.getKey().countMax());
         }
     }
+
+    /**
+     * Sets the retention of a tenant's samples.
+     *
+     * @param isFirst whether it comes from the file of a node, and yields to one on the log
+     */
+    @Message(value = 0x0960, format = 3)
+    record SetRetention(
+            @Tenant int tenant, int rawDays, int minuteDays, int hourDays, boolean isFirst)
+            implements AlertsCommand {
+        /** A shorter retention is the cure of a full disk. */
+        @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Alerts> decide(Alerts state, Moment moment) {
+            return isFirst && state.retentions.contains(tenant)
+                    ? Outcome.answered(Answer.done(out -> {}))
+                    : Outcome.logged(new AlertsEvent.RetentionSet(this));
+        }
+    }
 }

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
  * Forwards API requests to the leader, to a node that has the samples, or to all nodes.
@@ -39,7 +40,7 @@ public final class ApiForwarder {
     private static final int WAITING_BYTES_MAX = 16 << 20;
     private static final int PATIENCE_SECONDS = 5;
     private static final int PAUSE_MILLIS = 50;
-    private static final int CATCH_UP_PAUSES = 100;
+    private static final int CATCH_UP_PAUSES = 200;
 
     /** Longer than any query may run. */
     private static final int QUERY_SECONDS = 150;
@@ -102,12 +103,12 @@ public final class ApiForwarder {
                 if (answer.isPresent()) {
                     return answer.get();
                 }
-                if (holding.isLastResort() && !holding.isStarting()) {
+                if (holding.isReady()) {
                     break;
                 }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
             }
-            if (!holding.isLastResort()) {
+            if (!holding.isReady()) {
                 throw noHolder();
             }
             return own.answer(asked);
@@ -143,6 +144,22 @@ public final class ApiForwarder {
 
     private static QueryException noHolder() {
         return QueryException.timeout("no node with all samples has answered: try again");
+    }
+
+    /** Whether this node answers queries from its own samples, or keeps none and can forward. */
+    boolean isReady() {
+        return holding.isHolder() ? holding.isReady() : !holding.complete().isEmpty();
+    }
+
+    /** Whether this node is one of a cluster, and reaches all others. */
+    public boolean reachesAll() {
+        return !nodes.others().isEmpty() && nodes.others().stream().allMatch(link::isReachable);
+    }
+
+    /** Lets the other nodes that answer carry out a call, whatever comes of it. */
+    Consumer<ApiRequest> toOthers(String name, ApiHandler.Call own) {
+        calls.put(name, own);
+        return asked -> nodes.others().forEach(node -> ask(node, name, asked));
     }
 
     /** A call that each node carries out. */

@@ -18,6 +18,7 @@ public final class MetricsHandlers {
     private static final int FORM_BYTES = 1 << 20;
     private static final int OK = 200;
     private static final int DONE = 204;
+    private static final int UNAVAILABLE = 503;
     private static final String MATCH = "match[]";
     private static final String TEXT = "text/plain";
 
@@ -119,7 +120,10 @@ public final class MetricsHandlers {
                 asked -> ApiAnswer.text(OK, "Windlass is healthy.\n"));
         get(
                 path("GET /-/ready", "Readiness probe for clients of Prometheus").answers(OK, TEXT),
-                asked -> ApiAnswer.text(OK, "Windlass is ready.\n"));
+                asked ->
+                        forwarder.isReady()
+                                ? ApiAnswer.text(OK, "Windlass is ready.\n")
+                                : ApiAnswer.text(UNAVAILABLE, "Windlass is fetching samples.\n"));
     }
 
     private void keep(RemoteWrite write, StoreApi store) {
@@ -155,7 +159,7 @@ public final class MetricsHandlers {
                 own(held("read retention", own(store::retention))));
         operate(
                 path("PUT " + retention, "Sets the retention of samples").takes(DescribedPath.JSON),
-                own(forwarder.byAll("retention", store::putRetention)));
+                own(store.putRetention(forwarder)));
         get(
                 path(
                                 "GET /v1/cardinality",

@@ -13,6 +13,7 @@ import io.windlass.metrics.tsdb.SampleStores;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Answers requests about the store as a whole. Used by workers. */
 public final class StoreApi {
@@ -24,19 +25,52 @@ public final class StoreApi {
     private final SampleStores stores;
 
     private final MetricMetadata metadata;
+    private final SharedRetention shared;
 
-    public StoreApi(SampleStores stores, MetricMetadata metadata) {
+    public StoreApi(SampleStores stores, MetricMetadata metadata, SharedRetention shared) {
+        this.shared = shared;
         this.metadata = metadata;
         this.stores = stores;
     }
 
+    /**
+     * The retention on the log, or the last one that this node knows if the log does not answer.
+     */
     ApiAnswer retention(ApiRequest asked) throws IOException {
-        return described(stores.of(asked.tenant()).retention());
+        SampleStore store = stores.of(asked.tenant());
+        shared.follow();
+        return described(store.retention());
     }
 
-    ApiAnswer putRetention(ApiRequest asked) throws IOException {
+    /** The call that sets a retention: on the log, or before format 3 in the file of each node. */
+    ApiHandler.Call putRetention(ApiForwarder nodes) {
+        ApiHandler.Call inFiles =
+                nodes.byAll(
+                        "retention",
+                        asked -> {
+                            Retention next = wanted(asked);
+                            stores.of(asked.tenant()).retention(next);
+                            return described(next);
+                        });
+        Consumer<ApiRequest> announce = nodes.toOthers("follow retention", this::retention);
+        return asked -> {
+            if (!shared.isOnLog()) {
+                return inFiles.answer(asked);
+            }
+            // The log is read for the tenants that have a store here.
+            stores.of(asked.tenant());
+            shared.load();
+            Retention next = wanted(asked);
+            shared.set(asked.tenant(), next);
+            announce.accept(asked);
+            return described(next);
+        };
+    }
+
+    private Retention wanted(ApiRequest asked) throws IOException {
         SampleStore store = stores.of(asked.tenant());
         Retention now = store.retention();
+        Retention usual = store.usualRetention();
         JsonNode body = body(asked);
         for (Map.Entry<String, JsonNode> member : body.properties()) {
             if (!RETENTION.contains(member.getKey())) {
@@ -44,14 +78,15 @@ public final class StoreApi {
                         "the retention has no member " + member.getKey() + ", only " + RETENTION);
             }
         }
+        // The default keeps raw samples as long as anything is kept.
+        boolean follows = now.equals(Retention.USUAL);
+        int hours = days(body, "hour_days", now.hourDays(), usual.hourDays());
+        int minutes = follows ? Math.min(now.minuteDays(), hours) : now.minuteDays();
+        minutes = days(body, "minute_days", minutes, Math.min(usual.minuteDays(), hours));
+        int raw = follows ? Math.min(now.rawDays(), minutes) : now.rawDays();
+        raw = days(body, "raw_days", raw, Math.min(usual.rawDays(), minutes));
         try {
-            Retention next =
-                    new Retention(
-                            days(body, "raw_days", now.rawDays()),
-                            days(body, "minute_days", now.minuteDays()),
-                            days(body, "hour_days", now.hourDays()));
-            store.retention(next);
-            return described(next);
+            return new Retention(raw, minutes, hours);
         } catch (IllegalArgumentException refused) {
             throw QueryException.badData(refused.getMessage());
         }
@@ -69,12 +104,15 @@ public final class StoreApi {
         throw QueryException.badData("the body has to be an object, as {\"raw_days\":7}");
     }
 
-    private static int days(JsonNode body, String name, int usual) {
+    private static int days(JsonNode body, String name, int omitted, int cleared) {
         JsonNode days = body.path(name);
+        if (days.isNull()) {
+            return cleared;
+        }
         if (!days.isMissingNode() && !days.isInt()) {
             throw QueryException.badData(name + " has to be a whole number");
         }
-        return days.asInt(usual);
+        return days.asInt(omitted);
     }
 
     private static ApiAnswer described(Retention retention) throws IOException {

@@ -36,6 +36,11 @@ final class PeerSamples {
 
     private boolean isSilent;
 
+    /** The start time of the samples that the peer may have got before its present process. */
+    private Optional<Long> awayFrom = Optional.empty();
+
+    private boolean isNew;
+
     /** Whether this node was away, as opposed to the peer, and has not caught up. */
     private boolean isBehind;
 
@@ -56,6 +61,9 @@ final class PeerSamples {
         if (ofStart != start || number != next) {
             missing(oldest());
             isBehind |= start == 0 || ofStart == start;
+        }
+        if (ofStart != start) {
+            awayFrom = Optional.of(oldest());
         }
         if (ofStart != start && start != 0 && !isSilent) {
             lost = Optional.of(oldest());
@@ -94,8 +102,8 @@ final class PeerSamples {
         return asked.isEmpty() && missing.isEmpty();
     }
 
-    boolean isHeard() {
-        return start != 0;
+    boolean isHeardSince(long millis) {
+        return start != 0 && heardAt >= millis;
     }
 
     boolean isBehind() {
@@ -115,9 +123,20 @@ final class PeerSamples {
     }
 
     /** Records the state that the peer reports; see {@link #completeStart}. */
-    void reported(boolean ofHasAll, long ofStart) {
+    void reported(boolean ofHasAll, long ofStart, boolean ofIsNew) {
+        if (ofIsNew && awayFrom.isPresent()) {
+            // What this node has not fetched from the old disk, another one may have.
+            lost = Optional.of(Math.min(awayFrom.get(), lost.orElse(Long.MAX_VALUE)));
+        }
+        awayFrom = Optional.empty();
+        isNew = ofIsNew;
         hasAll = ofHasAll;
         confirmedStart = ofStart;
+    }
+
+    /** Whether the peer says that it has begun on an empty disk, and has not fetched all. */
+    boolean isNew() {
+        return isNew;
     }
 
     /** Whether the peer says that it has the samples of all nodes. */

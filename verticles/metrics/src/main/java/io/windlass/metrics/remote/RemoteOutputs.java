@@ -31,7 +31,8 @@ public final class RemoteOutputs {
                                                 vertx,
                                                 one,
                                                 to.egress(),
-                                                stores.room().forwarding()));
+                                                stores.room().forwarding(),
+                                                clock));
     }
 
     /**

@@ -12,13 +12,13 @@ import io.vertx.core.http.PoolOptions;
 import io.windlass.base.wire.Urls;
 import io.windlass.edge.node.outbound.Egress;
 import io.windlass.edge.node.outbound.EgressSettings;
-import io.windlass.edge.node.outbound.RetryAfter;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,16 +31,17 @@ public final class SampleForwarding {
 
     private static final long TURN_MILLIS = 1_000;
     private static final long PAUSE_MILLIS_MAX = 30_000;
+    private static final long WARN_MILLIS = 60_000;
     private static final int CONNECT_MILLIS = 5_000;
     private static final int ANSWER_MILLIS = 30_000;
     private static final int LAST_SECONDS = 5;
     private static final int TOO_MANY = 429;
     private static final int SERVER_ERROR = 500;
     private static final int DONE_MAX = 299;
-    private static final int WORDS_MAX = 200;
 
     private final Vertx vertx;
     private final RemoteWriteTarget to;
+    private final LongSupplier clock;
     private final Egress client;
     private final ForwardQueue queue;
     private final AtomicLong sent = new AtomicLong();
@@ -49,14 +50,19 @@ public final class SampleForwarding {
     private boolean isBusy;
     private boolean isStopping;
     private long pauseMillis;
-    private boolean hasRefused;
+    private long warnedAt;
 
     /** Creates the sender without starting it. */
     public SampleForwarding(
-            Vertx vertx, RemoteWriteTarget to, EgressSettings egress, MemoryPool memory) {
-        this.queue = new ForwardQueue(memory);
+            Vertx vertx,
+            RemoteWriteTarget to,
+            EgressSettings egress,
+            MemoryPool memory,
+            LongSupplier clock) {
+        this.queue = new ForwardQueue(memory, clock);
         this.vertx = vertx;
         this.to = to;
+        this.clock = clock;
         this.client =
                 new Egress(
                         vertx,
@@ -109,10 +115,10 @@ public final class SampleForwarding {
                 .onFailure(trouble -> later(String.valueOf(trouble.getMessage()), 0));
     }
 
-    private Future<Answer> post(ForwardQueue.Request request) {
+    private Future<StoreAnswer> post(ForwardQueue.Request request) {
         return client.request(HttpCall.OF_SETTINGS, HttpMethod.POST, to.url(), ANSWER_MILLIS)
                 .compose(post -> send(post, request))
-                .compose(Answer::read)
+                .compose(StoreAnswer::read)
                 .timeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
     }
 
@@ -127,45 +133,30 @@ public final class SampleForwarding {
         return post.send(Buffer.buffer(request.body()));
     }
 
-    /** The response of the remote store. */
-    private record Answer(int status, String words, long retryAfterSeconds) {
-        static Future<Answer> read(HttpClientResponse response) {
-            Buffer words = Buffer.buffer();
-            response.handler(
-                    piece ->
-                            words.appendBuffer(
-                                    piece,
-                                    0,
-                                    Math.min(piece.length(), WORDS_MAX - words.length())));
-            return response.end()
-                    .map(
-                            end ->
-                                    new Answer(
-                                            response.statusCode(),
-                                            words.toString().strip(),
-                                            RetryAfter.seconds(response)));
-        }
-    }
-
-    private void answered(ForwardQueue.Request request, Answer answer) {
+    private void answered(ForwardQueue.Request request, StoreAnswer answer) {
         String words = answer.status() + " " + answer.words();
-        if (answer.status() == TOO_MANY || answer.status() >= SERVER_ERROR) {
+        boolean isUndone = answer.status() > DONE_MAX && answer.isUndone();
+        // Some stores answer 500 to samples that they will never take, which would block the rest.
+        boolean isFinal = isUndone && answer.status() == SERVER_ERROR;
+        if (answer.status() == TOO_MANY || (answer.status() >= SERVER_ERROR && !isFinal)) {
             later(words, answer.retryAfterSeconds());
             return;
         }
         boolean isTaken = answer.status() <= DONE_MAX;
         if (isTaken) {
             sent.addAndGet(request.samples());
+        } else if (isUndone) {
+            queue.split(request);
         } else {
             queue.refused(request);
         }
         synchronized (this) {
-            if (!isTaken && !hasRefused) {
+            if (!isTaken && clock.getAsLong() - warnedAt > WARN_MILLIS) {
+                warnedAt = clock.getAsLong();
                 LOG.warn("{} rejects samples: {}", Urls.masked(to.url()), words);
             } else if (pauseMillis > 0) {
                 LOG.info("{} accepts samples again", Urls.masked(to.url()));
             }
-            hasRefused = !isTaken;
             pauseMillis = 0;
             isBusy = false;
             current = Optional.empty();

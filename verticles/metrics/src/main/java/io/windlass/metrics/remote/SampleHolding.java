@@ -43,14 +43,10 @@ public final class SampleHolding {
         return isPartial && !nodes.others().isEmpty();
     }
 
-    /** Whether this node has just started, and may catch up in a moment. */
-    public boolean isStarting() {
-        return isCatchingUp() && replication.orElseThrow().isStarting();
-    }
-
-    /** Whether this node is fetching samples that it has missed from a node that answers. */
+    /** Whether this node is fetching samples that it may have missed from a node that answers. */
     public boolean isCatchingUp() {
-        return isHolder() && replication.map(SampleReplication::isBehind).orElse(false);
+        return isHolder()
+                && replication.map(SampleReplication::isBehind).orElse(!nodes.others().isEmpty());
     }
 
     /** Whether this node has all samples that it can know of. */
@@ -59,11 +55,21 @@ public final class SampleHolding {
     }
 
     /**
-     * Whether this node answers queries when no node has all samples. A replica that has just moved
-     * in does not.
+     * Whether this node answers queries from its own samples: if it has all, or if no node has and
+     * waiting does not help.
      */
-    public boolean isLastResort() {
-        return isHolder() && (!isPartial() || nodes.placed().get().isEmpty());
+    public boolean isReady() {
+        if (hasAll()) {
+            return true;
+        }
+        if (!isHolder() || replication.isEmpty() || !complete().isEmpty()) {
+            return false;
+        }
+        SampleReplication copies = replication.get();
+        // An empty disk counts only in a cluster of which some nodes have never started.
+        return isPartial()
+                ? nodes.placed().get().isEmpty() && copies.isAmongNewNodes()
+                : !copies.isStarting();
     }
 
     /** The other nodes that answer, and say that they have all samples. */

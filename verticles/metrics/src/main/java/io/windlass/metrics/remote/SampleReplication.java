@@ -30,7 +30,8 @@ import java.util.function.LongSupplier;
  *   wanted   1 u8 | place | cursor                  14b101a8 sends and reads no cursor
  *   found    2 u8 | place | the next place | tenant u32 | samples     from and to 14b101a8
  *   page     3 u8 | place | cursor | the next place | its cursor | tenant u32 | {@link StorePage}
- *   state    4 u8 | has all u8 | the start of the receiver if it has all its samples u64
+ *   state    4 u8 | has all u8 | the start of the receiver if it has all its samples u64 |
+ *            is on an empty disk u8
  *   place    from i64 | tenant u32 | series u32     series -1: there is no next
  *   cursor   day i64 | time of day u32
  *   samples  a message of remote_write, compressed
@@ -50,8 +51,11 @@ public final class SampleReplication {
     private static final String FETCHED = "fetched";
     private static final long SAVE_MILLIS = 60_000;
 
-    /** The time in which a node that runs is heard after the start of this one. */
+    /** The time in which a node that runs is connected after an absence of this one. */
     private static final long GREETING_MILLIS = 3_000;
+
+    /** The time in which a connected node is heard, unless it keeps no metrics. */
+    private static final long HEARING_MILLIS = 10_000;
 
     private static final long STARTING_MILLIS = 30_000;
 
@@ -68,6 +72,11 @@ public final class SampleReplication {
     private long savedAt;
     private boolean isFetching;
 
+    /** The last time at which this node was stopped, paused or cut off from all others. */
+    private volatile long awayAt;
+
+    private volatile long turnedAt;
+
     /**
      * Replicates between this node and the others.
      *
@@ -82,6 +91,8 @@ public final class SampleReplication {
         this.stores = stores;
         this.clock = clock;
         this.start = clock.getAsLong();
+        this.awayAt = start;
+        this.turnedAt = start;
         long last = 0;
         for (int tenant : stores.tenants()) {
             last = Math.max(last, stores.of(tenant).newest());
@@ -149,10 +160,30 @@ public final class SampleReplication {
 
     /** Whether a node that answers may have samples that this one has missed. */
     boolean isBehind() {
-        boolean isNew = clock.getAsLong() - start < GREETING_MILLIS;
-        return others.stream()
-                .filter(link::isReachable)
-                .anyMatch(node -> of(node, one -> one.isHeard() ? one.isBehind() : isNew));
+        long now = clock.getAsLong();
+        long since = now - turnedAt > GREETING_MILLIS ? now : awayAt;
+        for (String node : others) {
+            boolean isUnheard = !of(node, one -> one.isHeardSince(since));
+            if (link.isReachable(node)
+                    ? of(node, PeerSamples::isBehind) || (isUnheard && now - since < HEARING_MILLIS)
+                    : isUnheard && now - start < GREETING_MILLIS) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether most nodes answer, all of them on empty disks, and this one has their samples. */
+    boolean isAmongNewNodes() {
+        List<String> heard =
+                others.stream()
+                        .filter(
+                                node ->
+                                        link.isReachable(node)
+                                                && of(node, one -> one.isHeardSince(start)))
+                        .toList();
+        return 2 * (heard.size() + 1) > others.size() + 1
+                && heard.stream().allMatch(node -> of(node, one -> one.isNew() && !one.isBehind()));
     }
 
     boolean isStarting() {
@@ -203,10 +234,17 @@ public final class SampleReplication {
 
     /** Sends a heartbeat; a holder also requests missing samples. Called every second. */
     public void turn() throws IOException {
+        long now = clock.getAsLong();
+        if (now - turnedAt > GREETING_MILLIS || others.stream().noneMatch(link::isReachable)) {
+            awayAt = now;
+        }
+        turnedAt = now;
         send(new byte[0]);
         for (String node : others) {
             Sink state = new Sink(HEAD_BYTES).u8(STATE).u8(holding.hasAll() ? 1 : 0);
-            link.send(node, List.of(state.u64(of(node, PeerSamples::completeStart)).toBytes()));
+            state.u64(of(node, PeerSamples::completeStart));
+            state.u8(holding.isHolder() && holding.isPartial() ? 1 : 0);
+            link.send(node, List.of(state.toBytes()));
         }
         holding.turn(this, stores);
         if (holding.isHolder()) {
@@ -257,7 +295,7 @@ public final class SampleReplication {
             }
             case FOUND -> found(node, in, false);
             case PAGE -> found(node, in, true);
-            case STATE -> tell(node, one -> one.reported(in.u8() == 1, in.u64()));
+            case STATE -> tell(node, one -> one.reported(in.u8() == 1, in.u64(), in.u8() == 1));
             default -> {
                 // Ignore a message type of a newer version.
             }
@@ -267,18 +305,22 @@ public final class SampleReplication {
     private void added(String node, Source in) throws IOException {
         long ofStart = in.u64();
         long ofNumber = in.u64();
-        if (in.remaining() > 0) {
-            keep(in.u32(), in);
+        // A message that is not whole here leaves a gap, and pages know no limit of series.
+        if (in.remaining() == 0 || keep(in.u32(), in)) {
+            tell(node, one -> one.added(ofStart, ofNumber, clock.getAsLong()));
         }
-        tell(node, one -> one.added(ofStart, ofNumber, clock.getAsLong()));
     }
 
-    private void keep(int tenant, Source in) throws IOException {
+    /** Stores a message of samples; false if a limit has refused some. */
+    private boolean keep(int tenant, Source in) throws IOException {
         SampleStore store = stores.of(tenant);
         store.checkRoom();
         try (Arrival memory = stores.room().arrivalOfCopies()) {
             byte[] message = Snappy.decompress(in.raw(in.remaining()), memory);
-            WriteRequest.store(message, store.batch(memory), metadata -> {}, store::addCopies);
+            return WriteRequest.store(
+                                    message, store.batch(memory), metadata -> {}, store::addCopies)
+                            .refused()
+                    == 0;
         }
     }
 
@@ -324,9 +366,13 @@ public final class SampleReplication {
         Optional<Place> next = Optional.of(Place.read(in, isPage)).filter(place -> !place.isEnd());
         if (in.remaining() > 0 && isPage) {
             boolean isAuthority = holding.isPartial() && of(node, PeerSamples::hasAll);
-            stores.of(in.u32()).catchUp().merge(in, isAuthority);
+            stores.of(in.u32()).catchUp().merge(in, holding.isPartial(), isAuthority);
         } else if (in.remaining() > 0) {
-            keep(in.u32(), in);
+            int tenant = in.u32();
+            if (holding.isPartial()) {
+                stores.of(tenant).catchUp().keepReleasedDefault();
+            }
+            keep(tenant, in);
         }
         tell(node, one -> one.found(asked, next, clock.getAsLong()));
         ask(node);

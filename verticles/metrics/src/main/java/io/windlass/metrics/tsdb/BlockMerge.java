@@ -129,7 +129,7 @@ final class BlockMerge {
     private void thin(SampleList finer, Downsampling.Kind kind) {
         if (finer.size() > 0) {
             RollupMerge merge = new RollupMerge(List.of()).add(name.day(), name.resolution());
-            rollups = thinning.orElseThrow().of(merge.of(rollups, finer), finer, kind);
+            rollups = thinning.orElseThrow().of(merge.of(rollups, finer), rollups, kind);
         }
     }
 

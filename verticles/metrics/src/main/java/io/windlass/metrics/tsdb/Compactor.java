@@ -23,25 +23,11 @@ final class Compactor {
     private final Blocks blocks;
     private final Supplier<IntFunction<Downsampling.Kind>> kinds;
     private final long joinedBytesMax;
-    private volatile Retention retention;
 
-    Compactor(
-            Blocks blocks,
-            Supplier<IntFunction<Downsampling.Kind>> kinds,
-            Retention retention,
-            long joinedBytesMax) {
+    Compactor(Blocks blocks, Supplier<IntFunction<Downsampling.Kind>> kinds, long joinedBytesMax) {
         this.joinedBytesMax = joinedBytesMax;
         this.blocks = blocks;
         this.kinds = kinds;
-        this.retention = retention;
-    }
-
-    Retention retention() {
-        return retention;
-    }
-
-    void retention(Retention next) {
-        retention = next;
     }
 
     /**
@@ -49,7 +35,7 @@ final class Compactor {
      *
      * @param hasDiskRoom false to rewrite only the blocks that shrink by it
      */
-    void maintain(long nowMillis, boolean hasDiskRoom) throws IOException {
+    void maintain(Retention retention, long nowMillis, boolean hasDiskRoom) throws IOException {
         long today = BlockName.dayOf(nowMillis);
         Map<Long, List<SampleBlock>> days =
                 blocks.all().stream()
@@ -59,12 +45,21 @@ final class Compactor {
                                         TreeMap::new,
                                         Collectors.toList()));
         Attempts attempts = new Attempts();
-        days.forEach((day, all) -> attempts.attempt(() -> maintain(all, today - day, hasDiskRoom)));
+        days.forEach(
+                (day, all) ->
+                        attempts.attempt(
+                                () ->
+                                        maintain(
+                                                all,
+                                                retention.after(today - day),
+                                                today - day,
+                                                hasDiskRoom)));
         attempts.finish();
     }
 
-    private void maintain(List<SampleBlock> day, long age, boolean hasDiskRoom) throws IOException {
-        Optional<Resolution> wanted = retention.after(age);
+    private void maintain(
+            List<SampleBlock> day, Optional<Resolution> wanted, long age, boolean hasDiskRoom)
+            throws IOException {
         if (wanted.isEmpty()) {
             blocks.replace(day, List.of());
             return;

@@ -76,24 +76,25 @@ final class Downsampling {
     }
 
     /**
-     * Downsamples the intervals in which {@code finer} has samples, and copies the others.
+     * Downsamples the intervals that have gained samples since {@code done}, and copies the others.
      *
-     * @param all sorted samples and rollups, with those of {@code finer}
+     * @param all sorted samples and rollups, with those of {@code done}
      */
-    SampleList of(SampleList all, SampleList finer, Kind kind) {
+    SampleList of(SampleList all, SampleList done, Kind kind) {
         SampleList thin = new SampleList(0);
         int next = 0;
         for (int from = 0; from < all.size(); ) {
             RollupInterval interval = RollupInterval.at(all, from, millis);
             long end = RollupInterval.start(all.time(from), millis) + millis;
-            RollupInterval fresh = RollupInterval.before(finer, next, end);
-            if (fresh.size() == 0 || isWhole(interval)) {
+            RollupInterval known = RollupInterval.before(done, next, end);
+            if ((known.size() == interval.size() && known.count() == interval.count())
+                    || isWhole(interval)) {
                 interval.copyTo(thin);
             } else {
                 select(interval, kind);
                 total(interval, thin);
             }
-            next = fresh.to();
+            next = known.to();
             from = interval.to();
         }
         return thin;

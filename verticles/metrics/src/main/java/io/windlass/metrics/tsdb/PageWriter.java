@@ -37,7 +37,7 @@ final class PageWriter {
     }
 
     /** Writes the page at {@code start}; {@code changed} is its day, or empty if none is left. */
-    StorePage write(StorePage.Cursor start, Optional<Long> changed, Optional<Retention> retention)
+    StorePage write(StorePage.Cursor start, Optional<Long> changed, RetentionFile retention)
             throws IOException {
         long day = changed.orElse(0L);
         cursor = day == start.day() ? start : new StorePage.Cursor(day, 0, 0);
@@ -53,9 +53,11 @@ final class PageWriter {
                 }
             }
         }
-        Sink page = new Sink(entries.length() + Long.SIZE).u8(retention.isPresent() ? 1 : 0);
-        retention.ifPresent(
-                set -> page.u32(set.rawDays()).u32(set.minuteDays()).u32(set.hourDays()));
+        Optional<Retention> chosen = retention.chosen();
+        int flags = retention.usual().equals(Retention.RELEASED) ? StorePage.RELEASED : 0;
+        Sink page = new Sink(entries.length() + Long.SIZE);
+        page.u8(chosen.isPresent() ? flags | StorePage.CHOSEN : flags);
+        chosen.ifPresent(set -> page.u32(set.rawDays()).u32(set.minuteDays()).u32(set.hourDays()));
         page.u64(day).text(reader.resolution(day).ending()).raw(entries.toBytes());
         return new StorePage(page.toBytes(), changed.map(found -> cursor));
     }

@@ -10,8 +10,11 @@ import java.util.Optional;
  * @param hourDays with a rollup of each hour; older ones are deleted
  */
 public record Retention(int rawDays, int minuteDays, int hourDays) {
-    /** A week of all samples, a month of minutes, a year of hours. */
-    public static final Retention USUAL = new Retention(7, 30, 365);
+    /** The default: all samples for a year. */
+    public static final Retention USUAL = new Retention(365, 365, 365);
+
+    /** The default of stores that 14b101a8 made: a week of samples, a month of minutes, hours. */
+    static final Retention RELEASED = new Retention(7, 30, 365);
 
     /** The longest time that can be asked for. */
     public static final int DAYS_MAX = 3_650;

@@ -4,6 +4,7 @@ import io.windlass.metrics.promql.Histogram;
 import io.windlass.metrics.promql.Labels;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ public final class SampleBatch {
     private final SampleStore store;
     private final Arrival arrival;
     private final boolean isOwn;
+    private final BitSet late = new BitSet();
     private boolean hasRetired;
     private StoredSeries[] series = new StoredSeries[256];
     private long[] times = new long[256];
@@ -154,11 +156,15 @@ public final class SampleBatch {
 
     /** Resets the size, so that the store can filter the batch in place. */
     void clear() {
+        late.clear();
         size = 0;
     }
 
     /** Adds a sample of a series; it may take the place of one that was read before. */
-    void add(StoredSeries of, long timeMillis, double value) {
+    void add(StoredSeries of, long timeMillis, double value, boolean isLate) {
+        if (isLate) {
+            late.set(size);
+        }
         series[size] = of;
         times[size] = timeMillis;
         values[size++] = value;
@@ -176,7 +182,8 @@ public final class SampleBatch {
         hasRetired = false;
     }
 
-    boolean isOwn() {
+    /** Whether the samples are the node's own metrics. */
+    public boolean isOwn() {
         return isOwn;
     }
 
@@ -192,7 +199,12 @@ public final class SampleBatch {
         return series[index];
     }
 
-    long time(int index) {
+    /** Whether the series of a stored sample had one of the same or a later time before. */
+    public boolean isLate(int index) {
+        return late.get(index);
+    }
+
+    public long time(int index) {
         return times[index];
     }
 

@@ -23,12 +23,14 @@ import java.util.function.LongSupplier;
  * <p>{@link #write} is to be called every second, {@link #maintain} now and then.
  */
 public final class SampleStore implements SampleSource, Closeable {
-    private static final String RETENTION = "retention";
+    /** The pause in a backfill after which it is downsampled, on all nodes alike. */
+    private static final long BACKFILL_PAUSE_MILLIS = 20_000;
+
     private static final long FUTURE_MILLIS = 3_600_000;
 
     private final Object lock = new Object();
     private final LongSupplier clock;
-    private final Path directory;
+    private final RetentionFile retention;
     private final SampleRoom room;
     private final Allowance labels;
     private final Allowance samples;
@@ -40,16 +42,30 @@ public final class SampleStore implements SampleSource, Closeable {
     private volatile Consumer<SampleBatch> hearer = batch -> {};
     private long cleanedOn;
 
+    /** When the head last got a sample of the age of rollups. */
+    private volatile long backfilledAt;
+
     /** Opens the store of {@code tenant} whole, also beyond its limits, or makes it. */
     SampleStore(Path directory, int seriesMax, LongSupplier clock, SampleRoom room, int tenant)
             throws IOException {
+        this(directory, seriesMax, clock, room, tenant, Retention.USUAL);
+    }
+
+    /** The same, with the default retention that a store gets if it is made. */
+    SampleStore(
+            Path directory,
+            int seriesMax,
+            LongSupplier clock,
+            SampleRoom room,
+            int tenant,
+            Retention usual)
+            throws IOException {
         Files.createDirectories(directory);
         this.clock = clock;
-        this.directory = directory;
         this.room = room;
         this.labels = room.labels(tenant);
         this.samples = room.heads(tenant);
-        Retention retention = RetentionFile.read(directory.resolve(RETENTION));
+        this.retention = new RetentionFile(directory, usual);
         this.blocks = Blocks.open(directory);
         // A full disk fails every attempt to open, and none may leave anything behind.
         Attempts.Work undo = blocks::unmapAll;
@@ -68,7 +84,7 @@ public final class SampleStore implements SampleSource, Closeable {
             undo.run();
             throw failure;
         }
-        this.keeping = new Compactor(blocks, catalog::kinds, retention, Compactor.JOINED_BYTES_MAX);
+        this.keeping = new Compactor(blocks, catalog::kinds, Compactor.JOINED_BYTES_MAX);
         this.reader = new StoreReader(lock, catalog, blocks);
         room.opened(head);
     }
@@ -144,17 +160,21 @@ public final class SampleStore implements SampleSource, Closeable {
      */
     public SampleBatch.Outcome add(SampleBatch batch) {
         try {
-            return addCopies(batch);
+            long now = clock.getAsLong();
+            return append(batch, now - retention().millis(), now + FUTURE_MILLIS);
         } finally {
             hearer.accept(batch);
         }
     }
 
-    /** Adds samples replicated from another node, without calling the listener. */
+    /** Adds samples that another node has admitted, whatever their age, without the listener. */
     public SampleBatch.Outcome addCopies(SampleBatch batch) {
+        return append(batch, 0, Long.MAX_VALUE);
+    }
+
+    private SampleBatch.Outcome append(SampleBatch batch, long oldest, long newest) {
         long now = clock.getAsLong();
-        long newest = now + FUTURE_MILLIS;
-        long oldest = now - keeping.retention().millis();
+        long rawFrom = firstRawDay() * BlockName.DAY_MILLIS;
         boolean isOwn = batch.isOwn();
         int all = batch.size();
         int outside = 0;
@@ -169,11 +189,15 @@ public final class SampleStore implements SampleSource, Closeable {
                     outside++;
                     continue;
                 }
+                if (time < rawFrom) {
+                    backfilledAt = now;
+                }
                 Optional<StoredSeries> series = present(batch.series(i), isOwn);
+                boolean isLate = series.isPresent() && time <= series.get().last;
                 if (series.isEmpty() || !catalog.admit(series.get(), time, value, now, isOwn)) {
                     refused++;
                 } else if (head.add(series.get(), time, value, isOwn)) {
-                    batch.add(series.get(), time, value);
+                    batch.add(series.get(), time, value, isLate);
                 }
             }
         }
@@ -201,14 +225,22 @@ public final class SampleStore implements SampleSource, Closeable {
 
     /** Writes the head to a block if it is time to, joins blocks, and deletes what is too old. */
     public void maintain() throws IOException {
+        maintain(true);
+    }
+
+    /** The same, but leaves the blocks alone unless the retention is known to be the newest. */
+    void maintain(boolean isRetentionKnown) throws IOException {
         Attempts attempts = new Attempts();
         synchronized (keeping) {
             catalog.sweep();
-            if (head.isSealDue()) {
+            if (head.isSealDue() || isBackfillDone()) {
                 attempts.attempt(this::seal);
             }
             long firstDay = blocks.firstDay();
-            attempts.attempt(() -> keeping.maintain(clock.getAsLong(), room.hasDiskRoom()));
+            if (isRetentionKnown) {
+                attempts.attempt(
+                        () -> keeping.maintain(retention(), clock.getAsLong(), room.hasDiskRoom()));
+            }
             attempts.attempt(blocks::countSetAside);
             long today = BlockName.dayOf(clock.getAsLong());
             if (today != cleanedOn || blocks.firstDay() > firstDay) {
@@ -219,19 +251,32 @@ public final class SampleStore implements SampleSource, Closeable {
         attempts.finish();
     }
 
+    private long firstRawDay() {
+        return BlockName.dayOf(clock.getAsLong()) - retention().rawDays();
+    }
+
+    private boolean isBackfillDone() {
+        return clock.getAsLong() - backfilledAt >= BACKFILL_PAUSE_MILLIS
+                && head.hasDayBefore(firstRawDay());
+    }
+
     public Retention retention() {
-        return keeping.retention();
+        return retention.inForce();
+    }
+
+    /** The retention that applies until one is chosen. */
+    public Retention usualRetention() {
+        return retention.usual();
     }
 
     /** Whether the retention was chosen, and is not the default for lack of a choice. */
-    boolean isRetentionSet() {
-        return Files.exists(directory.resolve(RETENTION));
+    public boolean isRetentionSet() {
+        return retention.chosen().isPresent();
     }
 
     /** Sets the retention; the next {@link #maintain} applies it. */
     public void retention(Retention next) throws IOException {
-        RetentionFile.write(directory.resolve(RETENTION), next);
-        keeping.retention(next);
+        retention.choose(next);
     }
 
     /** Writes the samples of the head to blocks. */
@@ -291,7 +336,7 @@ public final class SampleStore implements SampleSource, Closeable {
     }
 
     public StoreCatchUp catchUp() {
-        return new StoreCatchUp(this, reader, catalog, head, room);
+        return new StoreCatchUp(this, retention, reader, catalog, head, room);
     }
 
     /**

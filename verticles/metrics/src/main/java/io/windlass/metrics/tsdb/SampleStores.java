@@ -63,7 +63,13 @@ public final class SampleStores implements Closeable {
         }
         SampleStore store = open.get(tenant);
         if (store == null) {
-            store = new SampleStore(place(tenant), seriesMax, clock, room, tenant);
+            // The node's own store is as old as the data directory.
+            boolean isHeir =
+                    tenant != 0
+                            && Files.isDirectory(place(0))
+                            && !Files.exists(place(tenant).resolve("series"));
+            Retention usual = isHeir ? of(0).usualRetention() : Retention.USUAL;
+            store = new SampleStore(place(tenant), seriesMax, clock, room, tenant, usual);
             store.whenAdded(batch -> hearers.forEach(one -> one.added(tenant, batch)));
             open.put(tenant, store);
         }
@@ -103,10 +109,17 @@ public final class SampleStores implements Closeable {
 
     /** Opens and maintains the stores of all tenants. Called by one thread at a time. */
     public void maintain() throws IOException {
+        maintain(true);
+    }
+
+    /**
+     * The same; nothing is downsampled or deleted unless the retention is known to be the newest.
+     */
+    public void maintain(boolean isRetentionKnown) throws IOException {
         Attempts attempts = new Attempts();
         attempts.attempt(this::openAll);
         room.relieve();
-        attempts.attempt(() -> forEach(SampleStore::maintain));
+        attempts.attempt(() -> forEach(store -> store.maintain(isRetentionKnown)));
         attempts.finish();
     }
 

@@ -2,7 +2,6 @@ package io.windlass.metrics.tsdb;
 
 import io.windlass.base.wire.Source;
 import java.io.IOException;
-import java.util.Optional;
 
 /** Both sides of a catch-up between the stores of one tenant on two nodes. Thread-safe. */
 public final class StoreCatchUp {
@@ -12,6 +11,7 @@ public final class StoreCatchUp {
     private static final int SAMPLE_BYTES = 200;
 
     private final SampleStore store;
+    private final RetentionFile retention;
     private final StoreReader reader;
     private final SeriesCatalog catalog;
     private final StoreHead head;
@@ -19,11 +19,13 @@ public final class StoreCatchUp {
 
     StoreCatchUp(
             SampleStore store,
+            RetentionFile retention,
             StoreReader reader,
             SeriesCatalog catalog,
             StoreHead head,
             SampleRoom room) {
         this.store = store;
+        this.retention = retention;
         this.reader = reader;
         this.catalog = catalog;
         this.head = head;
@@ -34,20 +36,22 @@ public final class StoreCatchUp {
     public StorePage read(long sinceMillis, StorePage.Cursor cursor) throws IOException {
         long samplesMax = Math.min(PAGE_SAMPLES, room.arriving().limit() / SAMPLE_BYTES);
         return new PageWriter(reader, catalog, sinceMillis, samplesMax)
-                .write(
-                        cursor,
-                        head.changedDay(sinceMillis, cursor.day()),
-                        Optional.of(store.retention()).filter(set -> store.isRetentionSet()));
+                .write(cursor, head.changedDay(sinceMillis, cursor.day()), retention);
     }
 
     /**
      * Stores what is new in a page. Its retention comes first, as it decides what is kept.
      *
+     * @param isNew whether this node fetches all samples, and takes the default of the others
      * @param isAuthority whether the sender's retention replaces one that was set here
      * @throws NoRoomException if the disk or the memory takes no more
      */
-    public void merge(Source page, boolean isAuthority) throws IOException {
-        if (page.u8() == 1) {
+    public void merge(Source page, boolean isNew, boolean isAuthority) throws IOException {
+        int flags = page.u8();
+        if (isNew && (flags & StorePage.RELEASED) != 0) {
+            keepReleasedDefault();
+        }
+        if ((flags & StorePage.CHOSEN) != 0) {
             Retention theirs = new Retention(page.u32(), page.u32(), page.u32());
             if (!store.isRetentionSet() || (isAuthority && !theirs.equals(store.retention()))) {
                 store.retention(theirs);
@@ -62,5 +66,10 @@ public final class StoreCatchUp {
         if (catalog.isOverMemory()) {
             room.retireEnded();
         }
+    }
+
+    /** Takes the default retention of a cluster whose data directories 14b101a8 made. */
+    public void keepReleasedDefault() throws IOException {
+        retention.usual(Retention.RELEASED);
     }
 }

@@ -208,6 +208,12 @@ final class StoreHead implements Closeable {
         }
     }
 
+    boolean hasDayBefore(long day) {
+        synchronized (lock) {
+            return days.lower(day) != null;
+        }
+    }
+
     boolean hasManyEnded() {
         return catalog.hasManyEnded();
     }

@@ -7,13 +7,18 @@ import java.util.Optional;
  *
  * <pre>
  *   page        retention | day i64 | resolution as text | entries
- *   retention   0 u8 if none was set, or 1 u8 | raw days u32 | minute days u32 | hour days u32
+ *   retention   flags u8 | if one was chosen: raw days u32 | minute days u32 | hour days u32
  *   entry       length u32 | {@link SeriesKey} | length u32 | {@link Chunk}s
  * </pre>
  *
  * @param next the cursor of the following page; empty after the last
  */
 public record StorePage(byte[] bytes, Optional<Cursor> next) {
+    /** The flag of a store whose retention was chosen. */
+    static final int CHOSEN = 1;
+
+    /** The flag of a store whose default is {@link Retention#RELEASED}. */
+    static final int RELEASED = 2;
 
     /**
      * The start of a page. Days come newest first, since alerts and dashboards need those.

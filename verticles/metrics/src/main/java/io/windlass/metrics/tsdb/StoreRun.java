@@ -3,7 +3,9 @@ package io.windlass.metrics.tsdb;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -24,13 +26,20 @@ public final class StoreRun {
 
     private final Vertx vertx;
     private final SampleStores stores;
+    private final Callable<Boolean> retention;
     private final WorkerExecutor writer;
     private final WorkerExecutor keeper;
     private final AtomicBoolean isKeeping = new AtomicBoolean();
     private volatile boolean hasFailed;
     private volatile List<Long> timers = List.of();
 
-    public StoreRun(Vertx vertx, SampleStores stores) {
+    /**
+     * Prepares the tasks.
+     *
+     * @param retention gives the stores their newest retention; false if it cannot be known
+     */
+    public StoreRun(Vertx vertx, SampleStores stores, Callable<Boolean> retention) {
+        this.retention = retention;
         this.vertx = vertx;
         this.stores = stores;
         this.writer = vertx.createSharedWorkerExecutor("samples-log", 1);
@@ -40,6 +49,7 @@ public final class StoreRun {
     }
 
     public void start() {
+        keeper.executeBlocking(retention).onFailure(this::failed);
         timers =
                 List.of(
                         vertx.setPeriodic(WRITE_MILLIS, timer -> write()),
@@ -62,7 +72,13 @@ public final class StoreRun {
         if (isKeeping.compareAndSet(false, true)) {
             keeper.executeBlocking(
                             () -> {
-                                stores.maintain();
+                                boolean isKnown = false;
+                                try {
+                                    isKnown = retention.call();
+                                } catch (IOException full) {
+                                    failed(full);
+                                }
+                                stores.maintain(isKnown);
                                 return null;
                             })
                     .onFailure(this::failed)

@@ -2,10 +2,12 @@ package io.windlass.metrics.tsdb;
 
 import io.windlass.metrics.tsdb.SampleBatch.Outcome;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 
 /**
  * The message of remote_write 1.0, in which samples go from one program to another.
@@ -174,21 +176,51 @@ public final class WriteRequest {
 
     /** Encodes the samples of a batch as messages of a few megabytes at most, one at a time. */
     public static void write(SampleBatch batch, Consumer<Part> messages) {
-        write(batch, true, messages);
+        write(batch, index -> true, messages);
     }
 
-    /** The same without native histograms, whose parts only a Windlass can put together. */
-    public static void writeNumbers(SampleBatch batch, Consumer<Part> messages) {
-        write(batch, false, messages);
+    /**
+     * The same for the samples at some indexes, without native histograms, whose parts only a
+     * Windlass can put together.
+     */
+    public static void writeNumbers(
+            SampleBatch batch, IntPredicate isTaken, Consumer<Part> messages) {
+        write(batch, index -> !batch.series(index).isPart && isTaken.test(index), messages);
     }
 
-    private static void write(SampleBatch batch, boolean hasParts, Consumer<Part> messages) {
+    /** Splits a message that {@link #write} made between its series; none if it has only one. */
+    public static List<Part> halves(byte[] message) {
+        List<Integer> ends = new ArrayList<>();
+        List<Integer> counts = new ArrayList<>();
+        int samples = 0;
+        for (WireReader in = new WireReader(message, 0, message.length); in.hasNext(); ) {
+            in.tag();
+            for (WireReader series = in.message(); series.hasNext(); ) {
+                int tag = series.tag();
+                series.skip(tag);
+                samples += tag == SAMPLE ? 1 : 0;
+            }
+            ends.add(in.position());
+            counts.add(samples);
+        }
+        if (ends.size() < 2) {
+            return List.of();
+        }
+        int last = ends.size() / 2 - 1;
+        return List.of(
+                new Part(Arrays.copyOf(message, ends.get(last)), counts.get(last)),
+                new Part(
+                        Arrays.copyOfRange(message, ends.get(last), message.length),
+                        samples - counts.get(last)));
+    }
+
+    private static void write(SampleBatch batch, IntPredicate isTaken, Consumer<Part> messages) {
         WriteRequestBuilder writer = new WriteRequestBuilder();
         Optional<StoredSeries> last = Optional.empty();
         int samples = 0;
         for (int i = 0; i < batch.size(); i++) {
             StoredSeries series = batch.series(i);
-            if (series.isPart && !hasParts) {
+            if (!isTaken.test(i)) {
                 continue;
             }
             if (writer.length() > MESSAGE_BYTES) {

@@ -26,7 +26,8 @@ class ForwardQueueTest {
 
     @TempDir Path directory;
 
-    private final ForwardQueue queue = new ForwardQueue(new MemoryPool("series", BYTES_MAX));
+    private final ForwardQueue queue =
+            new ForwardQueue(new MemoryPool("series", BYTES_MAX), () -> NOW);
     private final Random random = new Random(1);
     private SampleStore store;
 
@@ -70,6 +71,31 @@ class ForwardQueueTest {
         List<ForwardQueue.Request> all = all();
         assertEquals(List.of(0, 1), all.stream().map(ForwardQueue.Request::tenant).toList());
         assertEquals(List.of(5, 5), all.stream().map(ForwardQueue.Request::samples).toList());
+    }
+
+    @Test
+    void samplesThatAStoreMayRefuseTravelApartAndInTheOrderOfTheirSeries() throws IOException {
+        add(0, NOW - 7_200_000, 1);
+        add(0, NOW, 2);
+        add(0, NOW - 1_000, 3);
+        add(0, NOW + 10, 2);
+        add(0, NOW + 1_800_000, 2);
+
+        assertEquals(
+                List.of("BACKLOG 1", "PUNCTUAL 4", "OUT_OF_ORDER 5"),
+                all().stream().map(one -> one.lane() + " " + one.samples()).toList());
+    }
+
+    @Test
+    void aBackfillDoesNotPushPunctualSamplesOut() throws IOException {
+        add(0, NOW, 7);
+        for (int i = 1; i <= 30; i++) {
+            add(0, NOW - i * 10_000L, 10_000);
+        }
+
+        ForwardQueue.Request first = all().get(0);
+        assertTrue(queue.left() > 0);
+        assertEquals("PUNCTUAL 7", first.lane() + " " + first.samples());
     }
 
     @Test

@@ -18,15 +18,19 @@ import io.windlass.metrics.tsdb.WriteRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends samples to a server that keeps them in a store of its own, or refuses to. */
 class SampleForwardingTest {
@@ -41,6 +45,7 @@ class SampleForwardingTest {
     private SampleStores here;
     private SampleStores there;
     private HttpServer server;
+    private volatile int undoneStatus;
     private SampleForwarding forwarding;
 
     @BeforeEach
@@ -56,7 +61,8 @@ class SampleForwardingTest {
                         vertx,
                         new RemoteWriteTarget(url, "secret"),
                         EgressSettings.of(new AddressPolicy(List.of(), false)),
-                        here.room().forwarding());
+                        here.room().forwarding(),
+                        () -> NOW);
         forwarding.start(here);
     }
 
@@ -76,6 +82,13 @@ class SampleForwardingTest {
             int tenant = Integer.parseInt(exchange.getRequestHeaders().getFirst("X-Scope-OrgID"));
             SampleBatch batch = there.of(tenant).batch();
             WriteRequest.read(Snappy.decompress(body, Arrival.uncounted()), batch, metadata -> {});
+            if (IntStream.range(0, batch.size()).anyMatch(i -> batch.time(i) < NOW)) {
+                byte[] words = "out of order sample".getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(undoneStatus, words.length);
+                exchange.getResponseBody().write(words);
+                exchange.close();
+                return;
+            }
             there.of(tenant).add(batch);
         }
         exchange.sendResponseHeaders(status, -1);
@@ -126,6 +139,23 @@ class SampleForwardingTest {
 
         assertEquals(2.0, all(there).get(0).value(0));
         assertEquals(1, forwarding.left());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 500})
+    void aSampleThatIsLateOnlyForTheOtherStoreCostsNoOther(int status) throws Exception {
+        undoneStatus = status;
+        SampleBatch batch = here.of(7).batch();
+        for (int host = 0; host < 50; host++) {
+            batch.series(Labels.of(Labels.METRIC, "load", "host", "h" + host));
+            batch.add(host % 20 == 3 ? NOW - 1 : NOW, 1);
+        }
+        here.of(7).add(batch);
+        forwarding.stop().toCompletionStage().toCompletableFuture().join();
+
+        assertEquals(47, all(there).size());
+        assertEquals(47, forwarding.sent());
+        assertEquals(3, forwarding.left());
     }
 
     @Test

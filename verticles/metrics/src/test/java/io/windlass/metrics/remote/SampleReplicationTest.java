@@ -4,168 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.kernel.ports.ReplicaLink;
-import io.windlass.metrics.promql.Engine;
 import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.SampleBudget;
-import io.windlass.metrics.promql.Series;
 import io.windlass.metrics.tsdb.Retention;
 import io.windlass.metrics.tsdb.SampleBatch;
-import io.windlass.metrics.tsdb.SampleStores;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Queue;
 import java.util.Random;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SampleReplicationTest {
-    private static final long START = 1_700_000_000_000L;
-    private static final long HOUR = 3_600_000;
+class SampleReplicationTest extends ThreeStores {
     private static final byte WANTED = 1;
-    private static final byte PAGE = 3;
-    private static final List<String> NAMES = List.of("a", "b", "c");
-    private static final List<Matcher> ALL =
-            List.of(Matcher.of(Labels.METRIC, Matcher.Kind.NOT_EQUAL, ""));
-
-    @TempDir Path directory;
-
-    private final Map<String, Node> nodes = new TreeMap<>();
-    private final List<SampleStores> killed = new ArrayList<>();
-    private final Queue<Sent> sent = new ArrayDeque<>();
-    private Random random = new Random(1);
-    private List<String> placed = List.of();
-    private Predicate<Sent> isLost = message -> false;
-    private double loss;
-    private long now = START;
-
-    private record Sent(String from, String to, byte[] message) {}
-
-    private final class Node {
-        private final SampleStores stores;
-        private final SampleHolding holding;
-        private final SampleReplication copies;
-
-        Node(String name) throws IOException {
-            Path own = directory.resolve(name);
-            List<String> others = NAMES.stream().filter(one -> !one.equals(name)).toList();
-            holding =
-                    new SampleHolding(
-                            new ClusterPeers(
-                                    name,
-                                    others,
-                                    number -> ReplicaLink.NONE,
-                                    Optional::empty,
-                                    () -> placed),
-                            own);
-            stores = new SampleStores(own, 100, () -> now);
-            copies = new SampleReplication(new Wire(name), holding, stores, () -> now);
-            copies.begin();
-        }
-    }
-
-    /** Loses messages, and all of those for a node that is not there. */
-    private final class Wire implements ReplicaLink {
-        private final String from;
-
-        Wire(String from) {
-            this.from = from;
-        }
-
-        @Override
-        public void open(Receiver receiver) {}
-
-        @Override
-        public void send(String node, List<byte[]> message) {
-            if (isReachable(node) && random.nextDouble() >= loss) {
-                ByteArrayOutputStream whole = new ByteArrayOutputStream();
-                message.forEach(whole::writeBytes);
-                sent.add(new Sent(from, node, whole.toByteArray()));
-            }
-        }
-
-        @Override
-        public boolean isReachable(String node) {
-            return nodes.containsKey(node);
-        }
-
-        @Override
-        public void close() {}
-    }
-
-    private void start(String name) throws IOException {
-        nodes.put(name, new Node(name));
-    }
-
-    private void stop(String name) throws IOException {
-        nodes.remove(name).stores.close();
-    }
-
-    /** Kills a node, which loses its unwritten samples. */
-    private void kill(String name) {
-        killed.add(nodes.remove(name).stores);
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        for (Node node : nodes.values()) {
-            node.stores.close();
-        }
-        for (SampleStores stores : killed) {
-            stores.close();
-        }
-    }
-
-    private void add(String name, int tenant, String host, long time) throws IOException {
-        SampleBatch batch = nodes.get(name).stores.of(tenant).batch();
-        batch.series(Labels.of(Labels.METRIC, "load", "host", host));
-        batch.add(time, (double) (time % 1_000));
-        nodes.get(name).stores.of(tenant).add(batch);
-    }
-
-    private void pass(int seconds) throws IOException {
-        for (int i = 0; i < seconds; i++) {
-            now += 1_000;
-            for (Node node : nodes.values()) {
-                node.copies.turn();
-            }
-            while (!sent.isEmpty()) {
-                Sent next = sent.remove();
-                if (nodes.containsKey(next.to()) && !isLost.test(next)) {
-                    nodes.get(next.to()).copies.received(next.from(), next.message());
-                }
-            }
-        }
-    }
-
-    private Map<Labels, String> samples(String name, int tenant) throws IOException {
-        Map<Labels, String> all = new TreeMap<>();
-        for (Series series :
-                nodes.get(name)
-                        .stores
-                        .of(tenant)
-                        .select(ALL, 0, Long.MAX_VALUE, new SampleBudget(1_000_000))) {
-            StringBuilder text = new StringBuilder();
-            for (int i = 0; i < series.size(); i++) {
-                text.append(series.time(i)).append('=').append(series.value(i)).append(' ');
-            }
-            all.put(series.labels(), text.toString());
-        }
-        return all;
-    }
 
     @Test
     void aSampleIsOnAllNodesAMomentLater() throws IOException {
@@ -234,28 +86,6 @@ class SampleReplicationTest {
         // then
         assertEquals(1, samples("b", 0).size());
         assertEquals(samples("b", 0), samples("c", 0));
-    }
-
-    /** The raw samples that a node's samples and rollups stand for. */
-    private double count(String name, int tenant) throws IOException {
-        return new Engine(nodes.get(name).stores.of(tenant))
-                .instant("sum(count_over_time(load[900d]))", now, new SampleBudget(1_000_000))
-                .series()
-                .get(0)
-                .value(0);
-    }
-
-    private void startAll() throws IOException {
-        for (String name : NAMES) {
-            start(name);
-        }
-        pass(5);
-    }
-
-    /** Lets a node write its head to blocks, and downsample them. */
-    private void compact(String name) throws IOException {
-        now += HOUR;
-        nodes.get(name).stores.maintain();
     }
 
     @Test

@@ -95,6 +95,7 @@ class DamagedBlockTest {
         try (SampleStore store = open()) {
             assertEquals(List.of("a1", "b2"), served(store));
             assertEquals(1, store.damagedBlocks());
+            store.retention(Retention.RELEASED);
             now += 10 * DAY;
             store.maintain();
             assertEquals(List.of("a1", "b2"), served(store));

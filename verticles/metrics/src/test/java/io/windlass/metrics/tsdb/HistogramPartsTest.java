@@ -56,6 +56,7 @@ class HistogramPartsTest {
         try (SampleStore store = open()) {
             store.seal();
             assertEquals(1_440, whole(store));
+            store.retention(Retention.RELEASED);
             now = END + 40 * DAY;
             store.maintain();
 

@@ -47,7 +47,6 @@ class RollupTruthTest {
     @BeforeEach
     void open() throws IOException {
         raw = SampleStore.open(directory.resolve("raw"), 99, () -> now);
-        raw.retention(new Retention(365, 365, 365));
         thin = SampleStore.open(directory.resolve("thin"), 99, () -> now);
         thin.retention(new Retention(7, 30, 365));
     }

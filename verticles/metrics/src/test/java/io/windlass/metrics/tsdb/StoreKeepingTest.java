@@ -36,7 +36,8 @@ class StoreKeepingTest {
     private long now = 20_000 * DAY + DAY / 2;
 
     private SampleStore open(int seriesMax) throws IOException {
-        return SampleStore.open(directory, seriesMax, () -> now);
+        return new SampleStore(
+                directory, seriesMax, () -> now, SampleRoom.unlimited(), 0, Retention.RELEASED);
     }
 
     private static Labels series(String host) {
@@ -131,8 +132,8 @@ class StoreKeepingTest {
         }
         long most = 3 * blocks.all().get(0).length() + 9;
 
-        new Compactor(blocks, () -> id -> Downsampling.Kind.OTHER, Retention.USUAL, most)
-                .maintain(now + 10 * DAY, true);
+        new Compactor(blocks, () -> id -> Downsampling.Kind.OTHER, most)
+                .maintain(Retention.RELEASED, now + 10 * DAY, true);
 
         assertEquals(
                 List.of(day + "-1-3.minute", day + "-4-6.minute"),
@@ -147,7 +148,8 @@ class StoreKeepingTest {
         }
         samples.add(50, Double.longBitsToDouble(Series.STALE));
 
-        SampleList kept = new Downsampling(60_000).of(samples, samples, Downsampling.Kind.OTHER);
+        SampleList kept =
+                new Downsampling(60_000).of(samples, new SampleList(0), Downsampling.Kind.OTHER);
 
         assertTrue(kept.size() < 30);
         assertTrue(IntStream.range(0, kept.size()).anyMatch(i -> kept.value(i) == -1));

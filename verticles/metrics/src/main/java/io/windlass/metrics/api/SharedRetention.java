@@ -1,0 +1,133 @@
+package io.windlass.metrics.api;
+
+import io.windlass.metrics.alerting.Entries;
+import io.windlass.metrics.alertstore.AlertsCommand;
+import io.windlass.metrics.alertstore.RetentionRow;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.tsdb.Retention;
+import io.windlass.metrics.tsdb.SampleStore;
+import io.windlass.metrics.tsdb.SampleStores;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Keeps the retention of each tenant on the log; the file of a store is a copy of it. Before format
+ * 3 the files are all there is. Its callers are workers, which may wait.
+ */
+public final class SharedRetention {
+    private final Log log;
+    private final SampleStores stores;
+    private final BooleanSupplier isSource;
+    private final AtomicBoolean hasFounded = new AtomicBoolean();
+    private final Map<Integer, RetentionRow> known = new HashMap<>();
+
+    /**
+     * The log of the group {@code metrics}.
+     *
+     * @param isFormat3 whether the cluster writes format 3
+     * @param isFounded whether the group exists; its first request creates it
+     */
+    public record Log(Entries entries, BooleanSupplier isFormat3, BooleanSupplier isFounded) {}
+
+    /**
+     * Connects the stores of a node with the log.
+     *
+     * @param isSource whether this node puts the retentions that only files have on the log
+     */
+    public SharedRetention(Log log, SampleStores stores, BooleanSupplier isSource) {
+        this.log = log;
+        this.stores = stores;
+        this.isSource = isSource;
+    }
+
+    boolean isOnLog() {
+        return log.isFormat3().getAsBoolean();
+    }
+
+    /** True, once, if the group is missing and {@code canFound}. Any thread; does not wait. */
+    public boolean isToFound(BooleanSupplier canFound) {
+        return !hasFounded.get()
+                && isOnLog()
+                && canFound.getAsBoolean()
+                && hasFounded.compareAndSet(false, true)
+                && !log.isFounded().getAsBoolean();
+    }
+
+    /**
+     * Copies the log to the stores; false if it does not answer, and may have another retention.
+     */
+    public boolean follow() throws IOException {
+        if (!isOnLog() || !log.isFounded().getAsBoolean()) {
+            return true;
+        }
+        try {
+            load();
+            for (int tenant : isSource.getAsBoolean() ? stores.tenants() : List.<Integer>of()) {
+                SampleStore store = stores.of(tenant);
+                if (store.isRetentionSet() && !isKnown(tenant)) {
+                    submit(tenant, store.retention(), true);
+                }
+            }
+            return true;
+        } catch (AlertingException unavailable) {
+            return false;
+        }
+    }
+
+    /**
+     * Copies the log to the stores, and creates the group if there is none.
+     *
+     * @throws AlertingException if the log does not answer
+     */
+    public void load() throws IOException {
+        if (!isOnLog()) {
+            return;
+        }
+        for (RetentionRow row :
+                log.entries().lookUp(0, new RetentionRow.ReadAll(stores.tenants()))) {
+            apply(row);
+        }
+    }
+
+    private synchronized boolean isKnown(int tenant) {
+        return known.containsKey(tenant);
+    }
+
+    private synchronized void apply(RetentionRow read) throws IOException {
+        RetentionRow row =
+                known.merge(
+                        read.tenant(),
+                        read,
+                        (old, next) -> next.version() > old.version() ? next : old);
+        Retention wanted = new Retention(row.rawDays(), row.minuteDays(), row.hourDays());
+        SampleStore store = stores.of(row.tenant());
+        if (!store.isRetentionSet() || !store.retention().equals(wanted)) {
+            store.retention(wanted);
+        }
+    }
+
+    /**
+     * Changes the log, and the store of this node.
+     *
+     * @throws AlertingException if the log refuses it
+     */
+    void set(int tenant, Retention next) throws IOException {
+        submit(tenant, next, false);
+        load();
+    }
+
+    private void submit(int tenant, Retention next, boolean isFirst) {
+        log.entries()
+                .retain(
+                        new AlertsCommand.SetRetention(
+                                tenant,
+                                next.rawDays(),
+                                next.minuteDays(),
+                                next.hourDays(),
+                                isFirst));
+    }
+}
