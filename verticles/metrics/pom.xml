@@ -19,10 +19,6 @@
       <groupId>io.windlass</groupId>
       <artifactId>windlass-edge</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-mail-client</artifactId>
-    </dependency>
     <!-- Rule files of alerts. -->
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>

@@ -47,6 +47,8 @@ public final class ReceiversApi {
 
     public AlertResponse put(AlertRequest query) {
         ObjectNode body = PartsApi.body(query);
+        String text = Receivers.stored(body);
+        PartsApi.checkSize(text);
         List<String> warnings = check(query, body);
         if (new AlertState(entries.load(query.tenant()))
                 .config
@@ -55,8 +57,6 @@ public final class ReceiversApi {
             throw AlertingException.invalid(
                     "the alertmanager.yml has a receiver of this name: choose another one");
         }
-        String text = Receivers.stored(body);
-        PartsApi.checkSize(text);
         Change change = new Change(Kind.RECEIVER, query.name(), text);
         if (Receivers.hasConfigs(body)) {
             entries.changeInFormat3(query.tenant(), List.of(change));

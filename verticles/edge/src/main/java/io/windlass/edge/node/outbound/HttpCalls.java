@@ -10,8 +10,6 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.MailCall;
@@ -33,8 +31,7 @@ public final class HttpCalls {
     private final EgressSettings settings;
     private Optional<CompletableFuture<Client>> client = Optional.empty();
 
-    private record Client(
-            ContextInternal loop, HttpExchanges exchanges, Egress egress, NetClient sockets) {}
+    private record Client(ContextInternal loop, HttpExchanges exchanges, SmtpExchanges mails) {}
 
     /** Makes calls for {@code node}, until that is closed. */
     public HttpCalls(Vertx node, EgressSettings settings) {
@@ -83,8 +80,7 @@ public final class HttpCalls {
         return new Client(
                 own.createEventLoopContext(),
                 new HttpExchanges(own, egress),
-                egress,
-                own.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MILLIS)));
+                new SmtpExchanges(own, egress));
     }
 
     /** Passes the result to {@code onResult} on the caller's context. */
@@ -94,11 +90,7 @@ public final class HttpCalls {
 
     /** The same for a mail. */
     void send(MailCall call, Consumer<CallResult> onResult) {
-        run(
-                outbound ->
-                        new SmtpExchange(outbound.sockets, outbound.egress, call)
-                                .run(outbound.loop.owner()),
-                onResult);
+        run(outbound -> outbound.mails.send(call), onResult);
     }
 
     private void run(Function<Client, Future<CallResult>> work, Consumer<CallResult> onResult) {

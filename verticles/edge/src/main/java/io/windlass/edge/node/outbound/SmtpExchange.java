@@ -43,11 +43,12 @@ final class SmtpExchange {
         this.relay = call.relay();
     }
 
-    Future<CallResult> run(Vertx vertx) {
+    /** Sends the mail once {@code turn} has ended; the wait counts towards its time. */
+    Future<CallResult> run(Vertx vertx, Future<?> turn) {
         HttpOptions.Login secrets =
                 new HttpOptions.Basic(relay.login().secret(), relay.login().password());
         HttpOptions named = new HttpOptions(Optional.of(secrets), List.of(), relay.tls(), false);
-        return SecretFiles.read(vertx, call.tenant(), named)
+        return turn.transform(end -> SecretFiles.read(vertx, call.tenant(), named))
                 .compose(
                         read -> {
                             files = read;

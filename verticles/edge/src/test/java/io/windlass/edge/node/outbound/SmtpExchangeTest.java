@@ -1,9 +1,11 @@
 package io.windlass.edge.node.outbound;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.Vertx;
+import io.windlass.base.client.Await;
 import io.windlass.edge.listener.TestCertificate;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpOptions.Secret;
@@ -12,10 +14,15 @@ import io.windlass.kernel.effect.MailCall;
 import io.windlass.kernel.effect.MailCall.Login;
 import io.windlass.kernel.effect.MailCall.Security;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
@@ -157,6 +164,32 @@ class SmtpExchangeTest {
         assertEquals("400 the relay refuses 550@example.org: 550 as asked", send(Security.NONE));
 
         assertEquals(List.of("plain\n" + LETTER), relay.letters);
+    }
+
+    @Test
+    void mailsOfAStormWaitForAConnection() throws IOException {
+        try (ServerSocket busy = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            var server =
+                    new MailCall.Relay(
+                            "127.0.0.1", busy.getLocalPort(), Security.NONE, tls, "node", login);
+            List<CallResult> results = new CopyOnWriteArrayList<>();
+            for (int i = 0; i < 10; i++) {
+                CALLS.send(new MailCall(0, server, "node@example.org", to, ""), results::add);
+            }
+            // This mail is sent after the ten have begun, and is not held up by them.
+            assertEquals("200", send(Security.NONE));
+            List<Socket> open = List.of(busy.accept(), busy.accept(), busy.accept());
+            busy.setSoTimeout(1);
+            assertThrows(SocketTimeoutException.class, busy::accept);
+            busy.setSoTimeout(60_000);
+            for (Socket socket : open) {
+                socket.close();
+            }
+            for (int i = 0; i < 7; i++) {
+                busy.accept().close();
+            }
+            Await.until(() -> results.size() == 10);
+        }
     }
 
     @Test

@@ -1,14 +1,13 @@
 package io.windlass.metrics.alerting.notify;
 
-import io.vertx.ext.mail.MailMessage;
-import io.vertx.ext.mail.mailencoder.MailEncoder;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.MailCall;
 import io.windlass.metrics.alerting.notify.Channel.Attempt;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,31 +29,28 @@ record Letter(
         String text,
         String html) {
 
-    /** RFC 5322 allows lines of 998 characters, the name of a header included. */
-    static final int LINE_CHARS_MAX = 900;
-
     private static final int RECIPIENTS_MAX = 50;
 
-    /** RFC 2047 allows 75 characters in an encoded word. */
-    private static final int WORD_CODE_POINTS = 11;
+    private static final String ADDRESS = "[^\\s\\p{Cntrl}@<>,;\"]{1,64}@[A-Za-z0-9.-]{1,200}";
 
-    private static final String ADDRESS = "[!-~&&[^@<>,;\"]]{1,64}@[A-Za-z0-9.-]{1,200}";
-
-    /** {@code a@b}, or {@code Name <a@b>} with or without quotes, up to the next comma. */
+    /** {@code Name <a@b>} with or without quotes, or {@code a@b (comment)}, up to a comma. */
     private static final Pattern MAILBOX =
             Pattern.compile(
                     "\\s*+(?:(?:\"([^\"\\\\]{0,200}+)\"|([^\"<>,@\\\\]{0,200}+))\\s*+<("
                             + ADDRESS
                             + ")>|("
                             + ADDRESS
-                            + "))\\s*+(?:,\\s*+|$)");
+                            + ")(?:\\s*+\\([^()]{0,200}+\\))?)\\s*+(?:,\\s*+|$)");
 
     private record Mailbox(String name, String address) {
         String header() {
             if (name.isEmpty()) {
                 return address;
             }
-            return (isAscii(name) ? '"' + name + '"' : encoded(name)) + " <" + address + ">";
+            return (Mime.isAscii(name) ? '"' + name + '"' : Mime.header(name))
+                    + " <"
+                    + address
+                    + ">";
         }
     }
 
@@ -97,34 +93,26 @@ record Letter(
                         .orElseThrow(() -> new IOException("smtp.host is not set"));
         Mailbox sender = mailboxes(own.isPresent() ? from : attempt.settings().mailFrom()).get(0);
         List<Mailbox> recipients = mailboxes(to);
-        MailMessage mail =
-                new MailMessage()
-                        .setText(text.isEmpty() ? null : wrappable(text))
-                        .setHtml(html.isEmpty() ? null : wrappable(html));
         String domain = sender.address().substring(sender.address().indexOf('@') + 1);
         Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        all.put(
+                "Date",
+                DateTimeFormatter.RFC_1123_DATE_TIME.format(
+                        Instant.ofEpochMilli(attempt.nowMillis()).atOffset(ZoneOffset.UTC)));
         all.put("From", sender.header());
         all.put("To", header(recipients));
-        all.put("Subject", encoded(subject));
+        all.put("Subject", Mime.header(subject));
         all.put("Message-ID", "<" + attempt.message().id() + "@" + domain + ">");
         all.put("X-Message-Id", attempt.message().id());
         headers.forEach((name, value) -> all.put(name, header(name, value)));
-        // The encoder refuses folded headers, so it gets only those that it would add itself.
-        StringBuilder content = new StringBuilder();
-        all.forEach(
-                (name, value) -> {
-                    if (name.matches("(?i)date|message-id")) {
-                        mail.addHeader(name, value);
-                    } else {
-                        content.append(name).append(": ").append(value).append('\n');
-                    }
-                });
+        StringBuilder content = new StringBuilder("MIME-Version: 1.0\n");
+        all.forEach((name, value) -> content.append(name).append(": ").append(value).append('\n'));
         return new MailCall(
                 own.isPresent() ? attempt.tenant() : HttpCall.OF_SETTINGS,
                 relay,
                 sender.address(),
                 recipients.stream().map(Mailbox::address).toList(),
-                content.append(new MailEncoder(mail, domain).encode()).toString());
+                content.append(Mime.body(text, html)).toString());
     }
 
     private static String header(List<Mailbox> mailboxes) {
@@ -132,32 +120,7 @@ record Letter(
     }
 
     private static String header(String name, String value) {
-        boolean hasNames = name.matches("(?i)from|to|cc|reply-to") && !isAscii(value);
-        return hasNames ? header(mailboxes(value)) : encoded(value);
-    }
-
-    /** The encoder wraps lines only in a text that is not ASCII, so such a text gains a space. */
-    private static String wrappable(String body) {
-        return body.lines().anyMatch(line -> line.length() > LINE_CHARS_MAX)
-                ? body + '\u00a0'
-                : body;
-    }
-
-    private static boolean isAscii(String line) {
-        return line.chars().allMatch(next -> next >= ' ' && next <= '~');
-    }
-
-    private static String encoded(String line) {
-        if (isAscii(line) && !line.contains("=?")) {
-            return line;
-        }
-        int[] points = line.codePoints().toArray();
-        List<String> words = new ArrayList<>();
-        for (int i = 0; i < points.length; i += WORD_CODE_POINTS) {
-            String word = new String(points, i, Math.min(WORD_CODE_POINTS, points.length - i));
-            byte[] bytes = word.getBytes(StandardCharsets.UTF_8);
-            words.add("=?UTF-8?B?" + Base64.getEncoder().encodeToString(bytes) + "?=");
-        }
-        return String.join("\n ", words);
+        boolean hasNames = name.matches("(?i)from|to|cc|reply-to") && !Mime.isAscii(value);
+        return hasNames ? header(mailboxes(value)) : Mime.header(value);
     }
 }

@@ -114,7 +114,7 @@ public final class Receivers {
         return forms;
     }
 
-    /** The text to store for a body that {@link #parse} accepts. Refuses unknown members. */
+    /** The text to store for a body of {@code PUT /v1/receivers}. Refuses unknown short forms. */
     public static String stored(JsonNode body) {
         ObjectNode forms = shortForms(body);
         Json.checkMembers(forms, ShortForms.class);

@@ -53,7 +53,8 @@ class MailTest {
     @Test
     void aSmarthostIsTheTenantsAndNeverGetsTheLoginOfTheNode() {
         content(
-                "email_configs: [{to: a@b.c, from: me@b.c, smarthost: 'own.invalid:587'}, {to: a@b.c}]",
+                "email_configs: [{to: a@b.c, from: me@b.c, smarthost: 'own.invalid:587'},"
+                        + " {to: a@b.c}]",
                 ONE);
 
         Relay own =
@@ -117,7 +118,8 @@ class MailTest {
     void aMailIsAsciiInShortLinesWithBothOfItsParts() {
         String mail =
                 content(
-                        "email_configs: [{to: 'Zoë <z@b.c>', headers: {Subject: Größe der Platte}, text: '{{ .CommonAnnotations.summary }}'}]",
+                        "email_configs: [{to: 'Zoë <z@b.c>', headers: {Subject: Größe der Platte},"
+                                + " text: '{{ .CommonAnnotations.summary }}'}]",
                         Groups.of(1, "x".repeat(3_000), true));
 
         assertTrue(mail.lines().allMatch(line -> line.matches("[\t -~]{0,998}")), mail);
@@ -130,6 +132,32 @@ class MailTest {
                         "text/html")) {
             assertTrue(mail.contains(part), part);
         }
+    }
+
+    @Test
+    void aBodyOfTwoPartsIsClosedAndQuotedWhereItIsNotAscii() {
+        assertEquals(
+                """
+                Content-Type: multipart/alternative;
+                 boundary=B
+
+                --B
+                Content-Type: text/plain; charset=utf-8
+                Content-Transfer-Encoding: quoted-printable
+
+                =C3=BC=3D a=20
+                %s=
+                x
+
+                --B
+                Content-Type: text/html; charset=utf-8
+                Content-Transfer-Encoding: 7bit
+
+                <p>
+                --B--
+                """
+                        .formatted("x".repeat(73)),
+                Mime.body("ü= a \n" + "x".repeat(74), "<p>").replaceAll("\\p{XDigit}{64}", "B"));
     }
 
     @Test

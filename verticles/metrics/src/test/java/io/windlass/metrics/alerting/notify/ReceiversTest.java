@@ -88,9 +88,11 @@ email_configs: [{to: a@b, headers: {'A: b': c}}] | email_configs[0].headers.A: b
     void aConfigurationSeesTheTemplateFilesThatItNames() {
         Map<String, String> files =
                 Map.of(
-                        "a.tmpl", "{{ define \"slack.default.text\" }}mine{{ end }}",
+                        "a.tmpl",
+                        "{{ define \"slack.default.text\" }}mine{{ end }}",
                         "b.txt",
-                                "{{ define \"slack.default.text\" }}no{{ end }}{{ define \"b\" }}{{ end }}");
+                        "{{ define \"slack.default.text\" }}no{{ end }}"
+                                + "{{ define \"b\" }}{{ end }}");
         String yaml =
                 """
                 templates: ['/etc/alertmanager/*.tmpl', c.tmpl]
@@ -134,10 +136,12 @@ a{{ .Lables }} # a<error expanding template: can't evaluate field Lables>
         var fields =
                 GroupData.fields(Groups.of(1, "javascript:<i> x", true), TemplateFiles.BUILT_IN);
         String field =
-                "{{ $s := .CommonAnnotations.summary }}<a href=\"{{ $s }}\" title={{ $s }}>{{ $s }}|{{ safeHtml $s }}";
+                "{{ $s := .CommonAnnotations.summary }}"
+                        + "<a href=\"{{ $s }}\" title={{ $s }}>{{ $s }}|{{ safeHtml $s }}";
 
         assertEquals(
-                "<a href=\"#ZgotmplZ\" title=javascript:&lt;i&gt;&#32;x>javascript:&lt;i&gt; x|javascript:<i> x",
+                "<a href=\"#ZgotmplZ\" title=javascript:&lt;i&gt;&#32;x>"
+                        + "javascript:&lt;i&gt; x|javascript:<i> x",
                 fields.html(field));
     }
 }
