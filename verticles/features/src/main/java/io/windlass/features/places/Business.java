@@ -5,7 +5,6 @@ import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.PartitionKey;
 import io.windlass.kernel.record.Property;
-import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Tenant;
 import java.nio.charset.StandardCharsets;
@@ -14,13 +13,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A business, both as a row and as a response body.
+ * A business as format 2 stores it; see {@link Profile} for the rest.
  *
  * @param categoryNumber the hash of the category, for the indexes; 0 for none
  * @param hoursNumber the hash of the opening hours and time zone; 0 for none
  */
-record Business(Id id, Details details, long categoryNumber, long hoursNumber)
-        implements RecordDocument {
+record Business(Id id, Details details, long categoryNumber, long hoursNumber) {
     static final RecordTable<Id, Business> ROWS =
             RecordTable.of("businesses", Id.class, Business.class);
 
@@ -39,7 +37,7 @@ record Business(Id id, Details details, long categoryNumber, long hoursNumber)
             @Property(value = "The display name.", example = "Café Central", min = 1, max = 200)
                     String name,
             @Property(
-                            value = "The category, for searches; case-insensitive.",
+                            value = "The main category, for searches; case-insensitive.",
                             example = "cafe",
                             min = 1,
                             max = 64)
@@ -73,6 +71,11 @@ record Business(Id id, Details details, long categoryNumber, long hoursNumber)
                             type = TimeZoneType.class)
                     Optional<String> timeZone) {
 
+        Details withCategory(String main) {
+            return new Details(
+                    name, Optional.of(main), latitude, longitude, address, hours, timeZone);
+        }
+
         Coordinates place() {
             return new Coordinates((int) latitude, (int) longitude);
         }
@@ -105,10 +108,5 @@ record Business(Id id, Details details, long categoryNumber, long hoursNumber)
     private static String solarOffset(long longitudeUnits) {
         double degrees = (double) longitudeUnits / Coordinates.UNITS_PER_DEGREE;
         return ZoneOffset.ofHours((int) StrictMath.rint(degrees / 15)).getId();
-    }
-
-    /** See {@link Openings#key}. */
-    long openingKey() {
-        return Openings.key(hoursNumber, details.timeZone().isPresent(), details.place());
     }
 }

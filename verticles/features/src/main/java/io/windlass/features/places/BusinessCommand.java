@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** The commands of businesses. Numbers 0x0501 to 0x057F, never reused. */
 sealed interface BusinessCommand extends RecordCommand<Businesses> {
-    /** Creates or replaces a business. */
+    /** Creates or replaces a business that has no profile. */
     @Message(value = 0x0501, format = 2)
     record PutBusiness(Business.Id id, Business.Details details) implements BusinessCommand {
         @Override
@@ -24,10 +24,37 @@ sealed interface BusinessCommand extends RecordCommand<Businesses> {
 
         @Override
         public Outcome<Businesses> decide(Businesses state, Moment moment) {
-            Optional<Business> before = state.rows().find(id);
-            return before.map(Business::details).equals(Optional.of(details))
+            Optional<Listing> before = state.find(id);
+            return before.isPresent() && before.get().equals(listing())
                     ? Outcome.answered(Answer.done(before.get()))
                     : Outcome.logged(new BusinessEvent.BusinessPut(this, before.isEmpty()));
+        }
+
+        Listing listing() {
+            return new Listing(Business.of(id, details), Profile.NONE);
+        }
+    }
+
+    /** Creates or replaces a business and its profile. */
+    @Message(value = 0x0503, format = 3)
+    record PutBusinessWithProfile(Business.Id id, Business.Details details, Profile profile)
+            implements BusinessCommand {
+        @Override
+        public boolean isOpening() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Businesses> decide(Businesses state, Moment moment) {
+            Optional<Listing> before = state.find(id);
+            return before.isPresent() && before.get().equals(listing())
+                    ? Outcome.answered(Answer.done(before.get()))
+                    : Outcome.logged(
+                            new BusinessEvent.BusinessWithProfilePut(this, before.isEmpty()));
+        }
+
+        Listing listing() {
+            return new Listing(Business.of(id, details), profile);
         }
     }
 

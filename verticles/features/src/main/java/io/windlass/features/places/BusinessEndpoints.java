@@ -7,7 +7,6 @@ import static io.windlass.kernel.record.RecordEndpoint.get;
 import static io.windlass.kernel.record.RecordEndpoint.post;
 import static io.windlass.kernel.record.RecordEndpoint.put;
 
-import io.windlass.features.places.BusinessCommand.PutBusiness;
 import io.windlass.features.places.BusinessCommand.RemoveBusiness;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -31,7 +30,7 @@ final class BusinessEndpoints {
                     NewBusiness.REQUEST.fields(),
                     Optional.empty(),
                     new Verb.Submit<>(
-                            RecordEndpoint.result(Business.class),
+                            RecordEndpoint.result(Listing.Shown.class),
                             List.of(Success.DONE, Success.CREATED),
                             NewBusiness::read));
 
@@ -44,22 +43,26 @@ final class BusinessEndpoints {
                                     WRITE,
                                     "Adds or replaces many businesses, each with its own outcome")
                             .batches("businesses", ADD),
-                    post(503, PATH, WRITE, "Adds a business, or replaces the one with its id")
-                            .submits(
-                                    PutBusiness.class,
-                                    Business.class,
-                                    Success.DONE,
-                                    Success.CREATED),
-                    put(504, PATH, WRITE, "Creates or replaces a business")
-                            .submits(
-                                    PutBusiness.class,
-                                    Business.class,
-                                    Success.DONE,
-                                    Success.CREATED),
+                    storing(
+                            post(
+                                    503,
+                                    PATH,
+                                    WRITE,
+                                    "Adds a business, or replaces the one with its id")),
+                    storing(put(504, PATH, WRITE, "Creates or replaces a business")),
                     get(505, PATH, READ, "Reads a business")
-                            .asks(ShowBusiness.class, Business.class),
+                            .asks(ShowBusiness.class, Listing.Shown.class),
                     delete(506, PATH, WRITE, "Removes a business")
                             .submits(RemoveBusiness.class, BusinessEvent.Removed.class));
 
     private BusinessEndpoints() {}
+
+    private static Endpoint<Businesses> storing(RecordEndpoint endpoint) {
+        return endpoint.submits(
+                NamedBusiness.class,
+                Listing.Shown.class,
+                (business, request) -> business.command(),
+                Success.DONE,
+                Success.CREATED);
+    }
 }

@@ -9,7 +9,7 @@ import io.windlass.kernel.rule.Moment;
 
 /** The events of businesses. Numbers 0x0581 to 0x05FF, never reused. */
 sealed interface BusinessEvent extends RecordEvent<Businesses> {
-    /** The log format that introduced these events. */
+    /** The log format that introduced businesses. */
     int FORMAT = 2;
 
     /**
@@ -21,16 +21,27 @@ sealed interface BusinessEvent extends RecordEvent<Businesses> {
     record BusinessPut(BusinessCommand.PutBusiness cause, boolean isNew) implements BusinessEvent {
         @Override
         public void evolve(Businesses state, Moment moment) {
-            state.rows().put(business());
+            state.put(cause.listing());
         }
 
         @Override
         public Answer answer(Businesses state, Moment moment) {
-            return isNew ? Answer.created(business()) : Answer.done(business());
+            return isNew ? Answer.created(cause.listing()) : Answer.done(cause.listing());
+        }
+    }
+
+    /** Like {@link BusinessPut}, with a profile. */
+    @Message(value = 0x0583, format = 3)
+    record BusinessWithProfilePut(BusinessCommand.PutBusinessWithProfile cause, boolean isNew)
+            implements BusinessEvent {
+        @Override
+        public void evolve(Businesses state, Moment moment) {
+            state.put(cause.listing());
         }
 
-        private Business business() {
-            return Business.of(cause.id(), cause.details());
+        @Override
+        public Answer answer(Businesses state, Moment moment) {
+            return isNew ? Answer.created(cause.listing()) : Answer.done(cause.listing());
         }
     }
 
@@ -39,7 +50,7 @@ sealed interface BusinessEvent extends RecordEvent<Businesses> {
     record BusinessRemoved(BusinessCommand.RemoveBusiness cause) implements BusinessEvent {
         @Override
         public void evolve(Businesses state, Moment moment) {
-            state.rows().remove(cause.id());
+            state.remove(cause.id());
         }
 
         @Override

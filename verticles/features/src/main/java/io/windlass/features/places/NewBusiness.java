@@ -2,7 +2,6 @@ package io.windlass.features.places;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
-import io.windlass.features.places.BusinessCommand.PutBusiness;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
@@ -23,17 +22,18 @@ record NewBusiness(
                         example = "cafe-central",
                         code = "invalid-id")
                 Optional<String> businessId,
-        Business.Details details) {
+        Business.Details details,
+        Profile profile) {
     static final RecordRequest<NewBusiness> REQUEST =
             RecordRequest.of(NewBusiness.class, Endpoint.Method.POST, BusinessEndpoints.ALL_PATH);
 
     static Read<Verb.Intent<Businesses>> read(Request request) {
         NewBusiness made = REQUEST.read(request);
         String id = made.businessId.orElseGet(made::idOfContent);
-        return Read.good(
-                new Verb.Intent<>(
-                        Route.of(made.tenant, id),
-                        new PutBusiness(new Business.Id(made.tenant, id), made.details)));
+        Route route = Route.of(made.tenant, id);
+        return new NamedBusiness(new Business.Id(made.tenant, id), made.details, made.profile)
+                .command()
+                .then(command -> Read.good(new Verb.Intent<>(route, command)));
     }
 
     /** Derives the id from the content, so that a retry creates no duplicate. */

@@ -33,7 +33,7 @@ final class Openings {
     /**
      * The state of a business with this {@link #key}; it is read only if the state is not known.
      */
-    Opening at(long timeNanos, long key, Supplier<Business> business) {
+    Opening at(long timeNanos, long key, Supplier<Business> business, Effort effort) {
         if (key == 0) {
             return Opening.UNKNOWN;
         }
@@ -41,10 +41,15 @@ final class Openings {
         if (last != null && last.fromNanos <= timeNanos && timeNanos < last.untilNanos) {
             return last.state;
         }
+        if (!effort.allowsMore()) {
+            return Opening.UNKNOWN;
+        }
         if (known.size() >= KNOWN_MAX) {
             known.clear();
         }
-        Known next = evaluate(business.get().details(), timeNanos);
+        Business.Details details = business.get().details();
+        effort.spendOnHours(details.hours().orElseThrow());
+        Known next = evaluate(details, timeNanos);
         known.put(key, next);
         return next.state;
     }

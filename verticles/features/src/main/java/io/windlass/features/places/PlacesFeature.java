@@ -1,6 +1,7 @@
 package io.windlass.features.places;
 
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Glossary;
@@ -27,7 +28,7 @@ public final class PlacesFeature implements Feature<Businesses> {
 
     @Override
     public List<RowType<?>> tables() {
-        return List.of(Business.ROWS);
+        return List.of(Business.ROWS, Profile.ROWS, FurtherCategory.ROWS);
     }
 
     @Override
@@ -48,6 +49,11 @@ public final class PlacesFeature implements Feature<Businesses> {
     @Override
     public List<Endpoint<Businesses>> endpoints() {
         return Stream.of(BusinessEndpoints.ALL, SearchEndpoints.ALL).flatMap(List::stream).toList();
+    }
+
+    @Override
+    public AccessRules access() {
+        return AccessRules.of(name()).forUser(AccessRules.ANY_USER, 505, 507, 508, 510);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.windlass.features.places;
 import io.windlass.base.geo.Circle;
 import io.windlass.base.geo.CircleSearch;
 import io.windlass.base.geo.CircleSearch.Found;
+import io.windlass.base.geo.Rectangle;
 import io.windlass.features.places.SearchResult.Explanation;
 import io.windlass.features.places.SearchResult.Hit;
 import io.windlass.features.places.SearchResult.Visited;
@@ -19,33 +20,40 @@ import java.util.function.ToIntFunction;
 
 /**
  * A scatter-gather search: each partition finds its nearest businesses, and the results are merged
- * by distance.
+ * by distance. A partition that has exhausted its {@link Effort} causes another round, so that its
+ * other requests get their turn.
  */
 final class Search implements Verb.Gathering<Businesses> {
     /** The maximum number of cells in an answer; further ones are only counted. */
     private static final int CELLS_MAX = 1_000;
 
+    /** Enough for two million names, or 60,000 different opening hours, in one partition. */
+    private static final int ROUNDS_MAX = 250;
+
     private final Query query;
+    private int rounds;
     private final List<Part> parts = new ArrayList<>();
 
     /**
      * The parameters of a search.
      *
-     * @param openAtNanos if present, only businesses open at this time match
      * @param limit the maximum number of results
-     * @param form the form of the response
+     * @param hasOpenings whether the results tell if they are open
      */
     record Query(
-            BusinessIndexes.Area area,
+            BusinessIndexes.Filter filter,
             IndexKind index,
             Circle circle,
-            Optional<Long> openAtNanos,
+            Rectangle bounds,
             Cursor from,
             int limit,
-            Form form) {}
+            Form form,
+            boolean hasOpenings) {}
 
     /** The forms of a response. */
     enum Form {
+        /** A page, without distances and total. */
+        LIST,
         /** The nearest businesses, without a total. */
         NEAREST,
         /** A page and the total number of matches. */
@@ -56,19 +64,29 @@ final class Search implements Verb.Gathering<Businesses> {
 
     /** The results of one partition. */
     private record Part(
-            List<Candidate> nearest, int total, int tested, List<CircleSearch.Visit> visits) {}
+            boolean isComplete,
+            List<Candidate> nearest,
+            int total,
+            int tested,
+            List<CircleSearch.Visit> visits) {
+        private static final Part INCOMPLETE = new Part(false, List.of(), 0, 0, List.of());
+    }
 
-    private record Candidate(Business business, Found found) {
+    private record Candidate(Listing listing, Found found, Optional<Opening> opening) {
         private static final Comparator<Candidate> NEAREST_FIRST =
                 Comparator.comparingDouble((Candidate one) -> one.found.haversine())
-                        .thenComparing(one -> one.business.id().businessId());
+                        .thenComparing(Candidate::id);
+
+        private String id() {
+            return listing.business().id().businessId();
+        }
 
         private Hit hit() {
-            return new Hit(business, (long) StrictMath.rint(found.metres() * 10));
+            return new Hit(listing, (long) StrictMath.rint(found.metres() * 10), opening);
         }
 
         private Cursor cursor() {
-            return new Cursor(found.haversine(), business.id().businessId());
+            return new Cursor(found.haversine(), id());
         }
     }
 
@@ -80,8 +98,8 @@ final class Search implements Verb.Gathering<Businesses> {
         }
 
         @Override
-        public boolean isBehind(int row) {
-            return state.rows().at(row).id().businessId().compareTo(cursor.businessId()) > 0;
+        public boolean isBehind(int member) {
+            return state.indexes().id(member).businessId().compareTo(cursor.businessId()) > 0;
         }
     }
 
@@ -96,31 +114,58 @@ final class Search implements Verb.Gathering<Businesses> {
 
     @Override
     public BoundLookup<Businesses> question(int index) {
-        parts.add(new Part(List.of(), 0, 0, List.of()));
+        parts.add(Part.INCOMPLETE);
         return new Find(query).into(part -> parts.set(index, part));
     }
 
     private record Find(Query query) implements RowLookup<Businesses, Part> {
         @Override
         public Part read(Businesses state, Moment now) {
+            BusinessIndexes indexes = state.indexes();
+            Effort effort = new Effort();
             CircleSearch search =
-                    state.indexes()
-                            .search(query.area, query.index, query.circle, query.openAtNanos);
+                    new CircleSearch(
+                            indexes.index(query.filter.area(), query.index),
+                            query.circle,
+                            query.bounds,
+                            indexes.members(query.filter, effort));
             List<Candidate> nearest =
                     search.nearest(new Behind(query.from, state), query.limit + 1).stream()
-                            .map(found -> new Candidate(state.rows().at(found.member()), found))
+                            .map(found -> candidate(found, state, effort))
                             .toList();
-            int total = query.form == Form.NEAREST ? 0 : search.count();
+            boolean isCounted = query.form == Form.PAGE || query.form == Form.EXPLAINED;
+            int total = isCounted && !effort.isExhausted() ? search.count() : 0;
+            if (effort.isExhausted()) {
+                return Part.INCOMPLETE;
+            }
             return new Part(
+                    true,
                     nearest,
                     total,
                     search.tested(),
                     query.form == Form.EXPLAINED ? search.visits() : List.of());
         }
+
+        private Candidate candidate(Found found, Businesses state, Effort effort) {
+            BusinessIndexes indexes = state.indexes();
+            long timeNanos = query.filter.timeNanos();
+            return new Candidate(
+                    state.listing(indexes.business(found.member())),
+                    found,
+                    query.hasOpenings
+                            ? Optional.of(indexes.opening(found.member(), timeNanos, effort))
+                            : Optional.empty());
+        }
     }
 
     @Override
     public Optional<Answer> answer() {
+        if (!parts.stream().allMatch(Part::isComplete)) {
+            parts.clear();
+            return ++rounds < ROUNDS_MAX
+                    ? Optional.empty()
+                    : Optional.of(Answer.rejected(PlacesRejection.SEARCH_TOO_WIDE));
+        }
         List<Candidate> found =
                 parts.stream()
                         .flatMap(part -> part.nearest.stream())
@@ -135,6 +180,10 @@ final class Search implements Verb.Gathering<Businesses> {
                 found.size() > page.size()
                         ? Optional.of(page.get(page.size() - 1).cursor().text())
                         : Optional.empty();
+        if (query.form == Form.LIST) {
+            List<Listing> all = page.stream().map(Candidate::listing).toList();
+            return Optional.of(Answer.done(new SearchResult.All(all, next)));
+        }
         return Optional.of(
                 Answer.done(new SearchResult.Page(sum(part -> part.total), hits, next, explain())));
     }

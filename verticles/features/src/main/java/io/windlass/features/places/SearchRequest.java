@@ -35,24 +35,30 @@ final class SearchRequest {
     @Retention(RetentionPolicy.RUNTIME)
     private @interface Category {}
 
-    @Property(value = "Only businesses that are open now.", defaultValue = "false")
+    @Property(
+            value =
+                    "Only businesses whose name contains each of these words, ignoring case and accents.",
+            example = "central",
+            min = 1,
+            max = 200)
     @Retention(RetentionPolicy.RUNTIME)
-    private @interface OpenNow {}
+    private @interface Name {}
 
-    /** The businesses in a circle. */
-    record Nearby(
+    /** The parameters that all searches have. */
+    record Options(
             @Tenant int tenant,
-            @Latitude long latitude,
-            @Longitude long longitude,
-            @Property(
-                            value = "The radius in metres.",
-                            example = "5000",
-                            min = 1,
-                            max = 20_000,
-                            defaultValue = "5000")
-                    int radius,
             @Category Optional<String> category,
-            @OpenNow boolean openNow,
+            @Name Optional<String> name,
+            @Property(
+                            value = "Only businesses that are known to be open now.",
+                            defaultValue = "false")
+                    boolean openNow,
+            @Property(value = "Whether each result has the member opening.", defaultValue = "false")
+                    boolean withOpening,
+            @Property(value = "The index to use.", defaultValue = "quadtree") IndexKind index) {}
+
+    /** The page to return. */
+    record Paging(
             @Property(
                             value = "The page size.",
                             example = "20",
@@ -64,14 +70,26 @@ final class SearchRequest {
                             value = "The next_cursor of the previous page.",
                             example = "PgAAAAAAAABjYWZl",
                             max = 400)
-                    Optional<String> cursor,
-            @Property(value = "The index to use.", defaultValue = "quadtree") IndexKind index,
+                    Optional<String> cursor) {}
+
+    /** The businesses in a circle. */
+    record Nearby(
+            @Latitude long latitude,
+            @Longitude long longitude,
+            @Property(
+                            value = "The radius in metres.",
+                            example = "5000",
+                            min = 1,
+                            max = 20_000,
+                            defaultValue = "5000")
+                    int radius,
+            Options options,
+            Paging paging,
             @Property(value = "Whether to list the visited cells.", defaultValue = "false")
                     boolean explain) {}
 
     /** The {@code k} nearest businesses at any distance. */
     record Nearest(
-            @Tenant int tenant,
             @Latitude long latitude,
             @Longitude long longitude,
             @Property(
@@ -81,7 +99,24 @@ final class SearchRequest {
                             max = 1_000,
                             defaultValue = "10")
                     int k,
+            Options options) {}
+
+    /** The businesses in a rectangle. */
+    record Within(
+            @Property(
+                            value = "The edges in degrees: west,south,east,north.",
+                            example = "16.3,48.1,16.4,48.3",
+                            type = BoundsType.class)
+                    String bbox,
+            Options options,
+            Paging paging,
+            @Property(value = "Whether to list the visited cells.", defaultValue = "false")
+                    boolean explain) {}
+
+    /** All businesses. */
+    record All(
+            @Tenant int tenant,
             @Category Optional<String> category,
-            @OpenNow boolean openNow,
-            @Property(value = "The index to use.", defaultValue = "quadtree") IndexKind index) {}
+            @Name Optional<String> name,
+            Paging paging) {}
 }

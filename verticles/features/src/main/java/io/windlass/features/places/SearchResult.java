@@ -11,9 +11,9 @@ import java.util.Optional;
 final class SearchResult {
     private SearchResult() {}
 
-    /** A page of the businesses in a circle. */
+    /** A page of the businesses in a circle or a rectangle. */
     record Page(
-            @Property(value = "The number of matches within the radius.", example = "1") int total,
+            @Property(value = "The number of matches on all pages.", example = "1") int total,
             @Property("The businesses, nearest first.") List<Hit> businesses,
             @Property(
                             value = "The cursor of the next page; null on the last page.",
@@ -23,15 +23,26 @@ final class SearchResult {
                     Optional<Explanation> explain)
             implements RecordDocument {}
 
+    /** A page of all businesses. */
+    record All(
+            @Property("The businesses, from south to north.") List<Listing> businesses,
+            @Property(
+                            value = "The cursor of the next page; null on the last page.",
+                            example = "PgAAAAAAAABj")
+                    Optional<String> nextCursor)
+            implements RecordDocument {}
+
     /** The nearest businesses. */
     record Nearest(@Property("The businesses, nearest first.") List<Hit> businesses)
             implements RecordDocument {}
 
     /** A business that was found. */
     record Hit(
-            Business business,
+            Listing listing,
             @Property(value = "The great-circle distance in metres.", example = "812.4", places = 1)
-                    long distanceM) {}
+                    long distanceM,
+            @Property(value = "Whether it is open now, with with_opening=true.", omitted = true)
+                    Optional<Opening> opening) {}
 
     /** The statistics of a search, returned with {@code explain=true}. */
     record Explanation(
@@ -42,7 +53,11 @@ final class SearchResult {
 
     /** A cell that the search visited. */
     record Visited(
-            @Property(value = "The geohash prefix of the cell.", example = "u2ed", omitted = true)
+            @Property(
+                            value = "The geohash prefix of the cell.",
+                            example = "u2ed",
+                            max = 12,
+                            omitted = true)
                     Optional<String> geohash,
             @Property(
                             value = "The southern edge in degrees.",

@@ -11,7 +11,6 @@ record ShowBusiness(Business.Id id) implements Question<Businesses> {
     public Finding<Businesses> ask(Businesses committed, Moment now) {
         return new Finding.Found<>(
                 committed
-                        .rows()
                         .find(id)
                         .map(Answer::done)
                         .orElseGet(() -> Answer.rejected(PlacesRejection.BUSINESS_NOT_FOUND)));

@@ -4,7 +4,7 @@
  * <pre>
  *   PutBusiness, RemoveBusiness --decide--> BusinessPut, BusinessRemoved --evolve--> rows
  *                                                                                     | committed
- *   nearby, nearest  <--- BusinessIndexes: geohash rows and a quadtree, also by category
+ *   searches, list   <--- BusinessIndexes: geohash rows and a quadtree, also by category
  * </pre>
  *
  * <p>A business lives in the partition of its id, wherever it is on the map. A search therefore

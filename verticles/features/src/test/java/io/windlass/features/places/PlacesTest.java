@@ -6,18 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.feature.contract.Seeds;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PlacesTest {
     private static final String BUSINESS = "/v1/businesses/{business_id}";
-    private static final Pattern ID = Pattern.compile("\"business_id\":\"([^\"]*)\"");
     private static final Pattern NEXT = Pattern.compile("\"next_cursor\":\"([^\"]*)\"");
 
     private final CalledFeature<?> places = new CalledFeature<>(new PlacesFeature());
@@ -100,6 +106,148 @@ class PlacesTest {
     }
 
     @Test
+    void hoursThatAreNotUnderstoodAreKeptAndSaidToBeUnknown() {
+        String odd = put("a", "48.2", "0", "bar", "hours", "ask Pierre");
+        String plain = put("b", "48.2", "0", "bar", "hours", Map.of("Thursday", "8:0-18:30"));
+        put("c", "48.2", "0", "bar", "hours", List.of("Mo 09:00-12:00", "Th 00:30-01:30"));
+        put("sea", "30", "-40", "bar", "hours", "00:00-12:00");
+
+        assertTrue(odd.endsWith("Pierre\",\"time_zone\":null,\"hours_understood\":false}"), odd);
+        assertTrue(plain.endsWith("\"hours_understood\":true}"), plain);
+        assertEquals(
+                List.of("unknown", "closed", "open", "unknown"),
+                values("opening", within("-50,0,50,90", "with_opening", "true")));
+    }
+
+    @Test
+    void aProfileIsStoredShownAndReplacedWithItsBusiness() {
+        Object[] profile = {
+            "categories",
+            List.of("cafe", "Bar"),
+            "phone",
+            "+43 1 2",
+            "website",
+            "https://cafe.example",
+            "metadata",
+            Map.of("wifi", "yes")
+        };
+        String members =
+                "\"categories\":[\"cafe\",\"Bar\"],\"phone\":\"+43 1 2\","
+                        + "\"website\":\"https://cafe.example\",\"metadata\":{\"wifi\":\"yes\"}";
+        put("cafe", "48.2", "16.3", "cafe", profile);
+
+        assertTrue(call("GET").contains(members), call("GET"));
+        assertTrue(nearby("48.2", "16.3", "category", "bar").contains(members));
+
+        put("cafe", "48.2", "16.3", "cafe");
+
+        assertTrue(call("GET").endsWith("\"time_zone\":null}"), call("GET"));
+        assertEquals(List.of(), ids(nearby("48.2", "16.3", "category", "bar")));
+    }
+
+    @Test
+    void theFirstOfTheCategoriesIsTheMainOneUnlessThatIsNamed() {
+        Object[] fields = {"name", "Inn", "latitude", 1L, "longitude", 1L};
+        Object[] categories = {"categories", List.of("hotel", "bar")};
+
+        String answer = places.call("POST /v1/businesses", with(categories, fields));
+
+        assertEquals(List.of("hotel"), values("category", answer));
+    }
+
+    @Seeds(10)
+    void filtersFindWhatALookAtEveryBusinessFinds(long seed) {
+        Random random = new Random(seed);
+        Map<String, List<String>> model = new TreeMap<>();
+        for (int step = 0; step < 150; step++) {
+            String id = "b" + random.nextInt(12);
+            List<String> words = random.ints(4, 0, 3).mapToObj(word -> "w" + word).toList();
+            if (random.nextInt(5) == 0) {
+                places.call("DELETE " + BUSINESS, "business_id", id);
+                model.remove(id);
+            } else {
+                Object[] more = {"name", words.get(0), "categories", words.subList(2, 4)};
+                boolean hasMore = random.nextInt(4) > 0;
+                put(id, "1", "1", words.get(1), Arrays.copyOf(more, hasMore ? 4 : 2));
+                model.put(id, words.subList(0, hasMore ? 4 : 2));
+            }
+            String name = "w" + random.nextInt(3);
+            String category = "w" + random.nextInt(3);
+            assertEquals(
+                    model.keySet().stream()
+                            .filter(one -> model.get(one).get(0).equals(name))
+                            .filter(one -> model.get(one).lastIndexOf(category) > 0)
+                            .toList(),
+                    ids(nearby("1", "1", "name", name, "category", category)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cafe", "ONEIL", "o\u2019neil", "strasse caf", "ße"})
+    void aPartOfTheNameFindsABusiness(String part) {
+        put("a", "1", "1", "bar", "name", "O'Neil's Café, Hauptstraße");
+        put("b", "1", "1", "bar", "name", "Kiosk");
+
+        String found = nearby("1", "1", "name", part);
+
+        assertTrue(found.startsWith("DONE {\"total\":1,"), found);
+        assertEquals(List.of("a"), ids(found));
+    }
+
+    @Test
+    void aSearchThroughMoreHoursThanOneRoundParsesIsComplete() {
+        for (int i = 0; i < 200; i++) {
+            String hours = "24/7 open \"" + "long ".repeat(80) + i + "\"";
+            put("b" + i, "48.2", "16.3", "bar", "hours", hours);
+        }
+
+        String found = nearby("48.2", "16.3", "open_now", "true", "limit", "1");
+
+        assertTrue(found.startsWith("DONE {\"total\":200,"), found);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "16,48,17,49       | wien",
+                "16.3,48.2,16.3,48.2 | wien",
+                "177,-20,-171,-10  | fiji samoa",
+                "177,-20,189,-10   | fiji samoa",
+                "-171,-20,177,-10  | ''",
+                "-180,-90,180,90   | fiji samoa wien",
+                "-4e2,-15,400,90   | samoa wien"
+            })
+    void aRectangleMayCrossTheAntimeridian(String bbox, String expected) {
+        put("fiji", "-17.8", "178", "bar");
+        put("samoa", "-13.8", "-171.8", "bar");
+        put("wien", "48.2", "16.3", "bar");
+
+        assertEquals(expected, String.join(" ", new TreeSet<>(ids(within(bbox)))));
+    }
+
+    @Test
+    void theListHasEveryBusinessOnceFromPoleToPole() {
+        List<String> all = new ArrayList<>();
+        for (int latitude = -90; latitude <= 90; latitude += 2) {
+            for (int longitude : List.of(-180, 16, 180)) {
+                all.add(latitude + "/" + longitude);
+                put(latitude + "/" + longitude, "" + latitude, "" + longitude, "bar");
+            }
+        }
+        List<String> listed = new ArrayList<>();
+        Object[] cursor = {};
+        for (int page = 0; page < (all.size() + 1) / 2; page++) {
+            String answer = places.call("GET /v1/businesses", with(cursor, "limit", "2"));
+            listed.addAll(ids(answer));
+            cursor = new Object[] {"cursor", String.join("", values("next_cursor", answer))};
+        }
+
+        assertEquals("", cursor[1]);
+        assertEquals(all.stream().sorted().toList(), listed.stream().sorted().toList());
+    }
+
+    @Test
     void theNearestAreFoundHoweverFarTheyAre() {
         put("fiji", "-17.8", "178", "bar");
         put("samoa", "-13.8", "-171.8", "bar");
@@ -158,6 +306,13 @@ class PlacesTest {
         assertEquals("invalid-field latitude", nearby("NaN", "1"));
         assertEquals("invalid-field hours", put("a", "1", "1", "bar", "hours", 9L));
         assertEquals("invalid-field time_zone", put("a", "1", "1", "bar", "time_zone", "Mars"));
+        assertEquals("invalid-field website", put("a", "1", "1", "bar", "website", "javascript:x"));
+        assertEquals(
+                "invalid-field categories/1",
+                put("a", "1", "1", "bar", "categories", List.of("a", "b".repeat(65))));
+        for (String bbox : List.of("1,2,3", "1,4,3,2", "1,2,3,91", "1,2,3,x", "1,2,3,4,")) {
+            assertEquals("invalid-field bbox", within(bbox));
+        }
     }
 
     private String put(String id, String latitude, String longitude, String kind, Object... more) {
@@ -182,6 +337,18 @@ class PlacesTest {
                 "GET /v1/search/nearby", with(more, "latitude", latitude, "longitude", longitude));
     }
 
+    private String within(String bbox, Object... more) {
+        return places.call("GET /v1/search/within", with(more, "bbox", bbox));
+    }
+
+    private static List<String> values(String member, String answer) {
+        return Pattern.compile("\"" + member + "\":\"([^\"]*)\"")
+                .matcher(answer)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
     private String call(String method) {
         return places.call(method + " " + BUSINESS, "business_id", "cafe");
     }
@@ -193,6 +360,6 @@ class PlacesTest {
     }
 
     private static List<String> ids(String answer) {
-        return ID.matcher(answer).results().map(found -> found.group(1)).toList();
+        return values("business_id", answer);
     }
 }

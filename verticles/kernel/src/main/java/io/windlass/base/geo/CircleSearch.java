@@ -15,6 +15,8 @@ import java.util.PriorityQueue;
 public final class CircleSearch {
     private final PointIndex index;
     private final Circle circle;
+    private final Rectangle bounds;
+    private final boolean isUnbounded;
     private final Centre centre;
     private final double limit;
     private final Members members;
@@ -80,6 +82,13 @@ public final class CircleSearch {
 
     /** A search that has found nothing yet. */
     public CircleSearch(PointIndex index, Circle circle, Members members) {
+        this(index, circle, Rectangle.WORLD, members);
+    }
+
+    /** A search in that part of the circle which lies within {@code bounds}. */
+    public CircleSearch(PointIndex index, Circle circle, Rectangle bounds, Members members) {
+        this.bounds = bounds;
+        isUnbounded = bounds.equals(Rectangle.WORLD);
         this.index = index;
         this.circle = circle;
         this.members = members;
@@ -127,7 +136,7 @@ public final class CircleSearch {
 
     private void offer(List<? extends CellPoints> blocks, Page page, PriorityQueue<Waiting> queue) {
         for (CellPoints block : blocks) {
-            if (block.size() > 0) {
+            if (mayMatch(block)) {
                 double haversine = centre.nearest(block.cell());
                 if (haversine <= page.limit && centre.farthest(block.cell()) >= page.from) {
                     queue.add(new Waiting(haversine, block));
@@ -136,11 +145,21 @@ public final class CircleSearch {
         }
     }
 
+    private boolean mayMatch(CellPoints block) {
+        return block.size() > 0 && (isUnbounded || bounds.touches(block.cell()));
+    }
+
+    private boolean isWanted(long geohash, int member) {
+        return (isUnbounded || bounds.contains(geohash)) && members.isWanted(member);
+    }
+
     private int count(CellPoints block) {
-        if (block.size() == 0 || centre.nearest(block.cell()) > limit) {
+        if (!mayMatch(block) || centre.nearest(block.cell()) > limit) {
             return 0;
         }
-        if (members.isEachWanted() && centre.farthest(block.cell()) <= limit) {
+        if (members.isEachWanted()
+                && centre.farthest(block.cell()) <= limit
+                && (isUnbounded || bounds.covers(block.cell()))) {
             visits.add(new Visit(block.cell(), block.size(), false));
             return block.size();
         }
@@ -164,7 +183,7 @@ public final class CircleSearch {
 
         @Override
         public void read(long geohash, int member) {
-            if (centre.haversine(geohash) <= limit && members.isWanted(member)) {
+            if (centre.haversine(geohash) <= limit && isWanted(geohash, member)) {
                 count++;
             }
         }
@@ -191,7 +210,7 @@ public final class CircleSearch {
         @Override
         public void read(long geohash, int member) {
             double haversine = centre.haversine(geohash);
-            if (haversine < from || haversine > limit || !members.isWanted(member)) {
+            if (haversine < from || haversine > limit || !isWanted(geohash, member)) {
                 return;
             }
             if (haversine == from && !start.isBehind(member)) {

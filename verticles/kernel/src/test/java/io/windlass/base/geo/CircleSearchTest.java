@@ -70,6 +70,43 @@ class CircleSearchTest {
         }
     }
 
+    @Seeds(20)
+    void aRectangleHasThePointsBetweenItsEdges(long seed) {
+        Random random = new Random(seed);
+        Coordinates city =
+                seed % 2 == 0 ? Places.anywhere(random) : Coordinates.ofDegrees(-17, 180);
+        double spread = Math.pow(10, 2 + random.nextInt(6));
+        IntStream.range(0, POINTS).forEach(one -> put(one, Places.near(city, spread, random)));
+        for (int i = 0; i < 10; i++) {
+            Coordinates one = points[random.nextInt(POINTS)];
+            Coordinates other = points[random.nextInt(POINTS)];
+            Coordinates low = one.latitudeUnits() < other.latitudeUnits() ? one : other;
+            Coordinates high = low.equals(one) ? other : one;
+            List<Integer> expected =
+                    IntStream.range(0, POINTS)
+                            .filter(member -> isBetween(low, points[member], high))
+                            .boxed()
+                            .toList();
+            Rectangle bounds = Rectangle.of(low, high);
+            for (PointIndex index : indexes) {
+                Circle globe = Circle.globe(bounds.middle());
+                CircleSearch search = new CircleSearch(index, globe, bounds, new Some(1));
+                assertEquals(expected.size(), search.count());
+                List<Found> found = search.nearest(Start.NEAREST, POINTS);
+                assertEquals(expected, found.stream().map(Found::member).sorted().toList());
+            }
+        }
+    }
+
+    private static boolean isBetween(Coordinates low, Coordinates point, Coordinates high) {
+        long around = 360L * Coordinates.UNITS_PER_DEGREE;
+        long west = low.longitudeUnits();
+        return low.latitudeUnits() <= point.latitudeUnits()
+                && point.latitudeUnits() <= high.latitudeUnits()
+                && Math.floorMod(point.longitudeUnits() - west, around)
+                        <= Math.floorMod(high.longitudeUnits() - west, around);
+    }
+
     @Test
     void aSearchReadsTheEdgeOfItsCircleOnly() {
         Random random = new Random(7);

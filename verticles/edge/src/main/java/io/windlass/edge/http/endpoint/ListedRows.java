@@ -37,12 +37,12 @@ public final class ListedRows implements PartialWriter {
      * @param mediaType the default media type
      */
     public record Shape(String name, List<String> columns, String mediaType) {
-        /** Returns the shape for a paginated endpoint; empty for any other. */
+        /** Returns the shape for a paginated list or a list of places; else empty. */
         static Optional<Shape> of(Endpoint<?> endpoint) {
-            if (!(endpoint.verb() instanceof Verb.Ask<?> ask)
-                    || ask.result().members().stream().noneMatch(m -> m.name().equals(CURSOR))) {
+            if (!(endpoint.verb() instanceof Verb.Ask<?> ask)) {
                 return Optional.empty();
             }
+            boolean isPaginated = columns(ask.result()).contains(CURSOR);
             return ask.result().members().stream()
                     .filter(member -> member.shape() instanceof Result.Many)
                     .findFirst()
@@ -51,7 +51,8 @@ public final class ListedRows implements PartialWriter {
                                     new Shape(
                                             member.name(),
                                             columns(((Result.Many) member.shape()).item()),
-                                            ask.result().mediaType()));
+                                            ask.result().mediaType()))
+                    .filter(shape -> isPaginated || shape.columns.containsAll(PointFeature.AXES));
         }
 
         private static List<String> columns(Result row) {

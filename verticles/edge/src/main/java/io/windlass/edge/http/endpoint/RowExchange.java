@@ -38,6 +38,7 @@ final class RowExchange {
     private Runnable onDrain = () -> {};
     private boolean isOnePage;
     private boolean hasBegun;
+    private boolean hasRows;
     private boolean isGone;
 
     RowExchange(
@@ -116,10 +117,11 @@ final class RowExchange {
         if (format == RowFormat.EVENTS) {
             follow(pages, query, page);
         } else if (next.isEmpty() || isOnePage) {
-            response.end(page.in(format, shape));
+            writeRows(page);
+            response.end(format.tail());
             handler.meter().answered(200, startNanos);
         } else {
-            write(page.in(format, shape));
+            writeRows(page);
             Runnable more = () -> Responder.attempt(response, () -> ask(pages, next.get()));
             whenWritable(() -> Followers.here().later(more));
         }
@@ -136,6 +138,14 @@ final class RowExchange {
                 next -> Responder.attempt(response, () -> follow(pages, query, next));
         Runnable more = () -> pages.follow(query, page, onPage, this::refuse);
         whenWritable(page.cursor().isPresent() ? more : () -> pauses.after(more));
+    }
+
+    private void writeRows(ListedRows page) {
+        if (hasRows && !page.rows().isEmpty()) {
+            write(Buffer.buffer(format.between()));
+        }
+        hasRows |= !page.rows().isEmpty();
+        write(page.in(format, shape));
     }
 
     private void write(Buffer bytes) {

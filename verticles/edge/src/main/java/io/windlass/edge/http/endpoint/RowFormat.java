@@ -39,6 +39,30 @@ enum RowFormat {
                             + "\r\n");
         }
     },
+    /** A GeoJSON collection of points (RFC 7946). */
+    FEATURES("application/geo+json", "") {
+        @Override
+        Buffer head(ListedRows.Shape shape) {
+            return Buffer.buffer("{\"type\":\"FeatureCollection\",\"features\":[");
+        }
+
+        @Override
+        void write(ListedRows.Shape shape, List<? extends Document> rows, Buffer out) {
+            List<Document> features = rows.stream().map(PointFeature::of).toList();
+            JsonWriter.writeAll(out, features, row -> row == features.get(0) ? "" : ",", "");
+        }
+
+        @Override
+        String between() {
+            return ",";
+        }
+
+        @Override
+        String tail() {
+            return "]}";
+        }
+    },
+
     /** The {@code text} member of each row, verbatim. */
     TEXT("text/plain", "; charset=utf-8") {
         @Override
@@ -68,6 +92,16 @@ enum RowFormat {
     /** The bytes before the first row. */
     Buffer head(ListedRows.Shape shape) {
         return Buffer.buffer(0);
+    }
+
+    /** The text between the rows of two pages. */
+    String between() {
+        return "";
+    }
+
+    /** The text after the last row. */
+    String tail() {
+        return "";
     }
 
     /** Appends {@code rows} to {@code out}, each with its terminator. */
@@ -105,6 +139,7 @@ enum RowFormat {
     private boolean fits(List<String> columns) {
         return switch (this) {
             case TEXT -> columns.contains("text");
+            case FEATURES -> columns.containsAll(PointFeature.AXES);
             case EVENTS -> columns.contains(ListedRows.CUT);
             default -> true;
         };

@@ -1,0 +1,32 @@
+package io.windlass.features.places;
+
+import io.windlass.features.places.BusinessCommand.PutBusiness;
+import io.windlass.features.places.BusinessCommand.PutBusinessWithProfile;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.rule.Command;
+import java.util.List;
+
+/** A request to create or replace the business with an id. */
+record NamedBusiness(Business.Id id, Business.Details details, Profile profile) {
+    private static final int CATEGORY_CHARS_MAX = 64;
+
+    /** Without a profile it is the command that nodes of format 2 know. */
+    Read<Command<Businesses>> command() {
+        if (profile.equals(Profile.NONE)) {
+            return Read.good(new PutBusiness(id, details));
+        }
+        List<String> categories = profile.categories().orElse(List.of());
+        for (int i = 0; i < categories.size(); i++) {
+            if (categories.get(i).length() > CATEGORY_CHARS_MAX) {
+                String name = "categories/" + i;
+                String rule = " must have at most " + CATEGORY_CHARS_MAX + " characters";
+                return Read.bad(FieldType.INVALID_FIELD, name, name + rule);
+            }
+        }
+        boolean hasMain = details.category().isPresent() || categories.isEmpty();
+        return Read.good(
+                new PutBusinessWithProfile(
+                        id, hasMain ? details : details.withCategory(categories.get(0)), profile));
+    }
+}
