@@ -86,6 +86,9 @@ final class BookFile {
         if (Mt940File.isOne(beginning)) {
             return Optional.of(Mt940File.read(text, options));
         }
+        if (beginning.startsWith("<") && BusinessImport.isMap(beginning)) {
+            return Optional.empty();
+        }
         if (beginning.startsWith("<")) {
             throw new UnclearFileException(
                     "the file is HTML, or XML other than camt and OFX" + AS_CSV);

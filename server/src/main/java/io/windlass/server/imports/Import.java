@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "Imports a file into a node; a second import of it changes nothing.",
             "Money: a journal of hledger or ledger, camt.053, OFX, MT940, or CSV as banks,",
             "PayPal, Stripe and Wise export it.",
-            "Businesses: CSV with a heading, GeoJSON, or a JSON object in each line.",
+            "Businesses: CSV with a heading, GeoJSON, JSON, or XML of OpenStreetMap.",
             "The key needs write, and for money also read and operate."
         })
 public final class Import extends Subcommand {

@@ -1,21 +1,56 @@
 package io.windlass.server.imports.places;
 
 import java.text.Normalizer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** The fields of a business, with the names that files use for them. */
+/**
+ * The fields of a business, with the names that files use for them. The name of a nested member is
+ * its path: {@code names.primary}.
+ */
 enum BusinessField {
-    BUSINESS_ID("businessid id osmid placeid storeid storecode key ref"),
-    NAME("name title business businessname company companyname store storename shopname"),
-    CATEGORY("category type kind amenity shop tourism industry"),
-    LATITUDE("latitude lat y ycoord breite breitengrad latitud"),
-    LONGITUDE("longitude lon lng long x xcoord laenge laengengrad längengrad longitud"),
-    ADDRESS("address fulladdress addrfull streetaddress street addrstreet adresse direccion"),
-    HOURS("hours openinghours businesshours opening"),
-    TIME_ZONE("timezone tz");
+    BUSINESS_ID("businessid id osmid osmwayid placeid locationid storeid storecode"),
+    /** An id only if there is no other: in OpenStreetMap two chains can both have the branch 12. */
+    REFERENCE("key ref"),
+    NAME(
+            "name title business businessname company companyname store storename shopname"
+                    + " namesprimary displaynametext nameen brand operator"),
+    CATEGORY(
+            "category categoryname categoriesprimary taxonomyprimary basiccategory primarytype"
+                    + " type kind industry fclass"),
+    /** The keys of OpenStreetMap that tell what a place is. */
+    TAG("amenity shop tourism craft office healthcare leisure"),
+    CATEGORIES("categories categoriestitle categoriesalternate taxonomyalternates types cuisine"),
+    LATITUDE(
+            "latitude lat y ycoord breite breitengrad latitud coordinateslatitude"
+                    + " locationlatitude locationlat geometrylocationlat centerlat"),
+    LONGITUDE(
+            "longitude lon lng long x xcoord laenge laengengrad längengrad longitud"
+                    + " coordinateslongitude locationlongitude locationlng geometrylocationlng centerlon"),
+    /** An address that has its house number. */
+    ADDRESS(
+            "address fulladdress addrfull streetaddress adresse direccion formattedaddress"
+                    + " addressesfreeform locationaddress1 addressobjaddressstring vicinity"),
+    STREET("street addrstreet addrplace strasse straße"),
+    HOUSE_NUMBER("housenumber addrhousenumber houseno streetnumber hausnummer"),
+    POSTCODE("postcode postalcode zip zipcode plz addrpostcode addressespostcode locationzipcode"),
+    CITY("city town locality ort addrcity addresseslocality locationcity"),
+    HOURS(
+            "openinghoursweekdaytext regularopeninghoursweekdaydescriptions hoursweekdaytext"
+                    + " hours openinghours businesshours opening"),
+    TIME_ZONE("timezone tz timezoneid"),
+    PHONE(
+            "internationalphonenumber phone phones phonenumber telephone tel telefon contactphone"
+                    + " formattedphonenumber nationalphonenumber"),
+    WEBSITE("website websites websiteuri contactwebsite homepage url"),
+    EMAIL("email emails contactemail"),
+    RATING("rating stars"),
+    REVIEW_COUNT("reviewcount userratingcount userratingstotal numreviews");
+
+    private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
 
     private final String names;
 
@@ -27,12 +62,7 @@ enum BusinessField {
     /** Finds a field by name, ignoring case and the punctuation between words. */
     static Optional<BusinessField> named(String name) {
         String letters = letters(name);
-        return Arrays.stream(values()).filter(one -> one.all().contains(letters)).findFirst();
-    }
-
-    /** The rank of a name among this field's names; 0 is the preferred one. */
-    int rank(String name) {
-        return all().indexOf(letters(name));
+        return Stream.of(values()).filter(one -> one.names().contains(letters)).findFirst();
     }
 
     /** The field's name in requests. */
@@ -40,17 +70,13 @@ enum BusinessField {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    private List<String> all() {
+    /** Its names as {@link #letters}, the preferred ones first. */
+    List<String> names() {
         return List.of(names.split(" ", -1));
     }
 
-    boolean isDegrees() {
-        return this == LATITUDE || this == LONGITUDE;
-    }
-
-    private static String letters(String name) {
-        return Normalizer.normalize(name, Normalizer.Form.NFKC)
-                .toLowerCase(Locale.ROOT)
-                .replaceAll("[^\\p{L}\\p{N}]", "");
+    static String letters(String name) {
+        String lower = Normalizer.normalize(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+        return PUNCTUATION.matcher(lower).replaceAll("");
     }
 }

@@ -24,6 +24,10 @@ final class BusinessFile {
     private static final List<BusinessField> NEEDED =
             List.of(BusinessField.NAME, BusinessField.LATITUDE, BusinessField.LONGITUDE);
 
+    /** The members in which GeoJSON, Overpass, review sites and nodes have their lists. */
+    private static final List<String> LISTS =
+            List.of("features", "elements", "businesses", "results", "places");
+
     private final Path path;
     private final Charset charset;
     private final Consumer<Item> items;
@@ -56,9 +60,11 @@ final class BusinessFile {
                             .findFirst()
                             .orElseThrow(() -> new UnclearFileException("the file is empty"));
         }
-        if (!first.startsWith("{") && !first.startsWith("[")) {
+        if (first.startsWith("<")) {
+            OsmFile.read(path, items);
+        } else if (!first.startsWith("{") && !first.startsWith("[")) {
             readRows();
-        } else if (object(first).filter(one -> !one.containsKey("features")).isPresent()) {
+        } else if (object(first).filter(one -> list(one).isEmpty()).isPresent()) {
             readLines();
         } else {
             readWhole();
@@ -111,7 +117,7 @@ final class BusinessFile {
                 properties.put(heading.get(i), row.cell(i));
             }
         }
-        return Item.read(where, BusinessMapper.of(properties));
+        return BusinessMapper.item(where, properties);
     }
 
     private void readLines() throws IOException {
@@ -131,9 +137,7 @@ final class BusinessFile {
         }
     }
 
-    /**
-     * Reads the file as one JSON value: a GeoJSON FeatureCollection, an array or a single object.
-     */
+    /** Reads the file as one JSON value: an object with a list, an array or a single object. */
     private void readWhole() throws IOException {
         String text;
         try (BufferedReader lines = FileEncoding.reader(path, charset)) {
@@ -145,9 +149,9 @@ final class BusinessFile {
                 new JsonArray(text).forEach(all::add);
             } else {
                 JsonObject one = new JsonObject(text);
-                one.getJsonArray("features", JsonArray.of(one)).forEach(all::add);
+                list(one).orElse(JsonArray.of(one)).forEach(all::add);
             }
-        } catch (DecodeException | ClassCastException e) {
+        } catch (DecodeException e) {
             throw new UnclearFileException("the file is no JSON: " + e.getMessage());
         }
         for (int i = 0; i < all.size(); i++) {
@@ -157,6 +161,18 @@ final class BusinessFile {
                             ? BusinessMapper.item(where, one)
                             : Item.unreadable(where, "no JSON object"));
         }
+    }
+
+    private static Optional<JsonArray> list(JsonObject file) {
+        return LISTS.stream()
+                .map(file::getValue)
+                .filter(JsonArray.class::isInstance)
+                .map(JsonArray.class::cast)
+                .filter(
+                        list ->
+                                list.isEmpty()
+                                        || list.stream().anyMatch(JsonObject.class::isInstance))
+                .findFirst();
     }
 
     private static Optional<JsonObject> object(String text) {

@@ -6,43 +6,37 @@ import io.vertx.core.json.JsonObject;
 import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Sends businesses to a node. */
 record BusinessUpload(NodeApi node) {
     private static final int OK = 200;
 
-    /** Returns the reason of refusal for each business; an empty text if it was stored. */
-    List<String> send(List<JsonObject> businesses) {
-        String lines =
-                businesses.stream().map(JsonObject::encode).collect(Collectors.joining("\n"));
+    /**
+     * What the node did with a business.
+     *
+     * @param trouble the reason of a refusal; empty if it was stored
+     * @param hasReplaced whether the node had a business with its id
+     */
+    record Result(String trouble, boolean hasReplaced) {}
+
+    /** Returns a result for each business. */
+    List<Result> send(List<JsonObject> businesses) {
+        Buffer body = JsonObject.of("businesses", new JsonArray(businesses)).toBuffer();
         NodeApi.Response response;
         try {
-            response =
-                    node.exchange(
-                            "POST",
-                            "/v1/businesses/batch",
-                            "application/x-ndjson",
-                            Buffer.buffer(lines));
+            response = node.exchange("POST", "/v1/businesses/batch", "application/json", body);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         if (response.status() != OK) {
             throw new UncheckedIOException(new IOException(response.detail()));
         }
-        List<String> troubles = new ArrayList<>();
-        response.body()
-                .toString()
-                .lines()
-                .map(JsonObject::new)
-                .map(BusinessUpload::trouble)
-                .forEach(troubles::add);
-        while (troubles.size() < businesses.size()) {
-            troubles.add("the node did not answer; import the file again");
-        }
-        return troubles;
+        return new JsonObject(response.body())
+                .getJsonArray("results").stream()
+                        .map(JsonObject.class::cast)
+                        .map(one -> new Result(trouble(one), one.getInteger("http_status") == OK))
+                        .toList();
     }
 
     private static String trouble(JsonObject result) {
@@ -51,7 +45,7 @@ record BusinessUpload(NodeApi node) {
         }
         JsonArray errors = result.getJsonArray("errors", new JsonArray());
         return errors.isEmpty()
-                ? result.getString("code", "refused")
+                ? result.getString("detail", result.getString("code", "refused"))
                 : errors.getJsonObject(0).getString("detail");
     }
 }

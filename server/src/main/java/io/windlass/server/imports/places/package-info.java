@@ -2,7 +2,8 @@
  * Adds the businesses of a file to a node: {@code windlass import}.
  *
  * <pre>
- *   BusinessFile   CSV, GeoJSON or a JSON object in each line ---> Item: a business, or the trouble
+ *   BusinessFile   CSV, GeoJSON, JSON or XML ---> Entry ---> Item: a business, or the trouble
+ *   Repeats        holds back what would overwrite an earlier item
  *   BusinessUpload sends businesses in batches, and tells which the node refuses
  * </pre>
  */

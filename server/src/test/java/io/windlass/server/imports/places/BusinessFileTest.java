@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertx.core.json.JsonObject;
 import io.windlass.server.imports.rows.UnclearFileException;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -13,10 +14,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Reads the same two businesses in the formats that people and programs produce. */
@@ -71,6 +74,163 @@ class BusinessFileTest {
                    "geometry":{"type":"Polygon",
                     "coordinates":[[[151.1,-33.7],[151.3,-33.7],[151.3,-33.9],[151.1,-33.7]]]}}]}
                 """);
+    }
+
+    @ParameterizedTest
+    @MethodSource("exports")
+    void anExportIsReadAsItIs(String text, String id, String hours) throws IOException {
+        JsonObject business = items(text).get(0).business();
+
+        assertEquals(id, business.getString("business_id"));
+        assertEquals("Inn bar 48.2 16.3", words(items(text).get(0)));
+        assertEquals("Gasse 14, 1010 Wien", business.getString("address"));
+        assertEquals(List.of("bar", "pizza"), business.getJsonArray("categories").getList());
+        assertEquals("+43 1", business.getString("phone"));
+        assertEquals("http://inn.example", business.getString("website"));
+        assertEquals(hours, business.getString("hours", ""));
+    }
+
+    private static Stream<Arguments> exports() {
+        String tags =
+                """
+                "name":"Inn","amenity":"bar","cuisine":"pizza","ref":"12","type":"multipolygon",
+                "addr:street":"Gasse","addr:housenumber":"14","addr:postcode":"1010",
+                "addr:city":"Wien","contact:phone":"+43 1","website":"inn.example",
+                "opening_hours":"24/7"
+                """;
+        String point = "\"geometry\":{\"type\":\"Point\",\"coordinates\":[16.3,48.2]}";
+        StringBuilder xmlTags = new StringBuilder();
+        new JsonObject("{" + tags + "}")
+                .forEach(
+                        tag ->
+                                xmlTags.append(
+                                        "<tag k='%s' v='%s'/>"
+                                                .formatted(tag.getKey(), tag.getValue())));
+        return Stream.of(
+                Arguments.of(
+                        "{\"type\":\"Feature\",\"id\":\"way/7\",%s,\"properties\":{%s}}"
+                                .formatted(point, tags),
+                        "way/7",
+                        "24/7"),
+                Arguments.of(
+                        """
+                        {"version":0.6,"elements":[
+                         {"type":"way","id":7,"center":{"lat":48.2,"lon":16.3},"tags":{%s}}]}
+                        """
+                                .formatted(tags),
+                        "way/7",
+                        "24/7"),
+                Arguments.of(
+                        """
+                        <?xml version="1.0"?><osm version="0.6">
+                        <node id="7" lat="48.2" lon="16.3"><tag k="name" v="Crossing"/></node>
+                        <way id="7"><nd ref="7"/>%s</way></osm>
+                        """
+                                .formatted(xmlTags),
+                        "way/7",
+                        "24/7"),
+                Arguments.of(
+                        """
+                        {"type":"Feature",%s,"properties":{
+                         "id":"08f","names":{"primary":"Inn","common":null},"type":"place",
+                         "categories":{"primary":"bar","alternate":["pizza"]},"phones":["+43 1"],
+                         "websites":["http://inn.example"],"operating_status":"permanently_closed",
+                         "addresses":[{"freeform":"Gasse 14","locality":"Wien","postcode":"1010"}]}}
+                        """
+                                .formatted(point),
+                        "08f",
+                        "closed"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("reviews")
+    void theFileOfAReviewSiteIsReadAsItIs(String text, String hours) throws IOException {
+        JsonObject business = items(text).get(0).business();
+
+        assertEquals("y1", business.getString("business_id"));
+        assertEquals("Inn bar 48.2 16.3", words(items(text).get(0)));
+        assertEquals("14 Lane, 1010 Wien", business.getString("address"));
+        assertEquals(List.of("bar", "pizza"), business.getJsonArray("categories").getList());
+        assertEquals(JsonObject.of("rating", "4.5"), business.getJsonObject("metadata"));
+        assertEquals(hours, business.getString("hours"));
+    }
+
+    private static Stream<Arguments> reviews() {
+        return Stream.of(
+                Arguments.of(
+                        """
+                        {"business_id":"y1","name":"Inn","address":"14 Lane","city":"Wien",
+                         "postal_code":"1010","latitude":48.2,"longitude":16.3,"stars":4.5,
+                         "is_open":1,"categories":"bar, pizza","hours":{"Monday":"8:0-18:30"}}
+                        """,
+                        "Monday 8:0-18:30"),
+                Arguments.of(
+                        """
+                        {"businesses":[{"id":"y1","name":"Inn","rating":4.5,"is_closed":false,
+                         "categories":[{"alias":"b","title":"bar"},{"alias":"p","title":"pizza"}],
+                         "coordinates":{"latitude":48.2,"longitude":16.3},
+                         "location":{"address1":"14 Lane","city":"Wien","zip_code":"1010"},
+                         "hours":[{"open":[{"day":0,"start":"1100","end":"1400"},
+                                           {"day":0,"start":"1730","end":"0100"}]}]}]}
+                        """,
+                        "Mo 11:00-14:00, Mo 17:30-01:00"),
+                Arguments.of(
+                        """
+                        {"places":[{"name":"places/y1","id":"y1","displayName":{"text":"Inn"},
+                         "types":["bar","pizza"],"location":{"latitude":48.2,"longitude":16.3},
+                         "formattedAddress":"14 Lane, 1010 Wien","rating":4.5,
+                         "regularOpeningHours":{"weekdayDescriptions":["Monday: Closed","Tu 9-17"]}
+                        }]}
+                        """,
+                        "Monday: Closed; Tu 9-17"));
+    }
+
+    @Test
+    void aDetailThatDoesNotFitIsNamedAndDoesNotCostTheBusiness() throws IOException {
+        Item item = items("name,lat,lon,url,hours\na,1,2,n/a," + "x".repeat(501)).get(0);
+
+        assertEquals(Set.of("name", "latitude", "longitude"), item.business().fieldNames());
+        assertEquals("taken without hours, website: too long or not valid", item.trouble());
+    }
+
+    @Test
+    void noRowOverwritesAnotherOne() throws IOException {
+        String rows =
+                """
+                id,name,lat,lon,type,street,housenumber
+                7,a,1,2,,,
+                7,b,1,2,,,
+                7,a,1,2,,,
+                ,c,1,2,bar,Lane,1
+                ,c,1.0,2,cafe,Lane,1
+                ,c,1,2,cafe,Lane,2
+                """;
+        Repeats repeats = new Repeats();
+
+        assertEquals(
+                List.of(
+                        "a  1 2",
+                        "line 3: shares the id 7 with line 2: give each an id of its own",
+                        "line 4: the same as line 2",
+                        "c bar 1 2",
+                        "line 6: shares name, coordinates and address with line 5: give each an id"
+                                + " of its own",
+                        "c cafe 1 2"),
+                items(rows).stream().map(repeats::checked).map(BusinessFileTest::words).toList());
+    }
+
+    @Test
+    void anElementOfOpenStreetMapWithoutANameIsSkipped() throws IOException {
+        Item bench = items("@id\t@type\t@lat\t@lon\tname\n7\tnode\t1\t2\t\n").get(0);
+
+        assertEquals(Item.skipped("line 2", "no name"), bench);
+    }
+
+    private List<Item> items(String text) throws IOException {
+        List<Item> items = new ArrayList<>();
+        BusinessFile.read(
+                Files.writeString(directory.resolve("export"), text), Optional.empty(), items::add);
+        return items;
     }
 
     @Test

@@ -1,0 +1,77 @@
+package io.windlass.server.imports.places;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The values of one record of a file, under their paths without punctuation. */
+final class Entry {
+    private static final Pattern LINE_BREAK = Pattern.compile("\\s*[\\r\\n]\\s*");
+    private static final Pattern NESTED = Pattern.compile("[\\[{]\\s*[\"{\\]}]");
+    private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
+
+    private final Map<String, List<Object>> values = new HashMap<>();
+
+    Entry(JsonObject record) {
+        record.forEach(member -> add(member.getKey(), parsed(member.getValue())));
+    }
+
+    /** A table has lists and objects as JSON in a cell. */
+    private static Object parsed(Object value) {
+        try {
+            return value instanceof String text && NESTED.matcher(text).lookingAt()
+                    ? Json.decodeValue(text)
+                    : value;
+        } catch (DecodeException noJson) {
+            return value;
+        }
+    }
+
+    private void add(String path, Object value) {
+        if (value instanceof JsonArray list) {
+            list.forEach(item -> add(path, item));
+        } else if (value != null && !(value instanceof String text && text.isBlank())) {
+            String letters = BusinessField.letters(path);
+            values.computeIfAbsent(letters, any -> new ArrayList<>()).add(value);
+            if (value instanceof JsonObject object) {
+                // Overpass has the tags of an element in an object of their own.
+                String prefix = letters.equals("tags") ? "" : letters;
+                object.forEach(member -> add(prefix + member.getKey(), member.getValue()));
+            }
+        }
+    }
+
+    /** The values at a path, objects included. */
+    List<Object> at(String path) {
+        return values.getOrDefault(path, List.of());
+    }
+
+    /** The plain values at a path, each in one line. */
+    Stream<String> texts(String path) {
+        return at(path).stream()
+                .filter(value -> !(value instanceof JsonObject))
+                .map(value -> LINE_BREAK.matcher(value.toString().strip()).replaceAll(", "))
+                .map(text -> CONTROL.matcher(text).replaceAll(" "));
+    }
+
+    /** The plain values of a field, those under its preferred names first. */
+    Stream<String> all(BusinessField field) {
+        return field.names().stream().flatMap(this::texts);
+    }
+
+    Optional<String> first(BusinessField field) {
+        return all(field).findFirst();
+    }
+
+    boolean has(String path, String... anyOf) {
+        return texts(path).anyMatch(text -> Stream.of(anyOf).anyMatch(text::equalsIgnoreCase));
+    }
+}
