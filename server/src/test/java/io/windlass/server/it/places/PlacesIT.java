@@ -1,13 +1,17 @@
 package io.windlass.server.it.places;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.server.cli.VerbRun;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Cluster;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 class PlacesIT {
     private static final String SEARCH =
             "/v1/search/nearby?latitude=48.2&longitude=16.3&radius=20000&limit=30";
+    private static final String IMPORTED =
+            "/v1/search/within?bbox=9,9,11,11&category=pizza&name=inn&open_now=true";
     private static final int BUSINESSES = 60;
 
     @TempDir private Path directory;
@@ -36,12 +42,14 @@ class PlacesIT {
                     .expect(200)
                     .has("/results/0/business_id", "7b842e5f-b9f9-f420-4a1a-a49e5e771f6b")
                     .has("/results/1/business_id", "b");
+            importedBusinessesComeAsGeoJson(server.client());
             before = server.client().get(SEARCH).expect(200).body();
             server.client().get(SEARCH).has("/total", Integer.toString(BUSINESSES - 1));
             server.kill();
         }
         try (RunningServer server = launch.startReady()) {
             assertEquals(before, server.client().get(SEARCH).expect(200).body());
+            server.client().get(IMPORTED).has("/total", "1100").has("/businesses/0/phone", "+1");
             assertEquals(before, server.client().get(SEARCH + "&index=geohash").body());
             server.client()
                     .get("/v1/businesses/b7")
@@ -67,6 +75,34 @@ class PlacesIT {
             cluster.run("restart", Integer.toString(leader));
             assertEquals(after, search(cluster, leader));
         }
+    }
+
+    /** They fill two pages, and their hours take the first search several rounds. */
+    private void importedBusinessesComeAsGeoJson(Client client) throws IOException {
+        List<String> rows = new ArrayList<>(List.of("id,name,lat,lon,categories,phone,hours"));
+        for (int i = 0; i < 1_100; i++) {
+            String hours = "24/7 open \"\"" + "always ".repeat(20) + i + "\"\"";
+            rows.add("i%d,Inn,10.%04d,10,bar;pizza,+1,\"%s\"".formatted(i, i, hours));
+        }
+        rows.add("i0,Other,10,10,,,");
+        Path file = Files.write(Files.createTempFile(directory, "inns", ".csv"), rows);
+
+        VerbRun run =
+                VerbRun.of("import", "--target", client.base().getAuthority(), file.toString())
+                        .refused(1, "refused a part");
+
+        assertTrue(run.errors().startsWith("line 1102: shares the id i0 with line 2"), run::errors);
+        client.startGet(IMPORTED, "Accept", "application/geo+json")
+                .join()
+                .has("/type", "FeatureCollection")
+                .has("/features/1099/geometry/coordinates/0", "10")
+                .has("/features/1099/properties/categories/1", "pizza");
+        client.startGet(
+                        "/v1/search/nearest?latitude=9&longitude=10",
+                        "Accept",
+                        "application/geo+json")
+                .join()
+                .has("/features/0/id", "i0");
     }
 
     private static void add(Client client) {
