@@ -29,7 +29,8 @@ enum BusinessField {
                     + " locationlatitude locationlat geometrylocationlat centerlat"),
     LONGITUDE(
             "longitude lon lng long x xcoord laenge laengengrad längengrad longitud"
-                    + " coordinateslongitude locationlongitude locationlng geometrylocationlng centerlon"),
+                    + " coordinateslongitude locationlongitude locationlng geometrylocationlng"
+                    + " centerlon"),
     /** An address that has its house number. */
     ADDRESS(
             "address fulladdress addrfull streetaddress adresse direccion formattedaddress"

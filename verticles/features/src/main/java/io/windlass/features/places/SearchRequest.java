@@ -37,7 +37,7 @@ final class SearchRequest {
 
     @Property(
             value =
-                    "Only businesses whose name contains each of these words, ignoring case and accents.",
+                    "Only businesses whose name contains these words; ignores case and accents.",
             example = "central",
             min = 1,
             max = 200)

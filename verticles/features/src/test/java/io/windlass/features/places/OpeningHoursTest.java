@@ -131,8 +131,8 @@ class OpeningHoursTest {
     void noTextMakesTheEvaluationFail(long seed) {
         String[] words =
                 ("Mo Su Mo-Fr PH SH Jan Dec Feb easter week 2027 9999 0 01 29 31 53 99999999999"
-                                + " 10:00 24:00 47:00 10:00-12:00 sunset ( ) [ ] [1] [-1] - - + / , ,"
-                                + " ; : || off open days \" 24/7 pm \\u é")
+                                + " 10:00 24:00 47:00 10:00-12:00 sunset ( ) [ ] [1] [-1] - - +"
+                                + " / , , ; : || off open days \" 24/7 pm \\u é")
                         .split(" ", -1);
         Random random = new Random(seed);
         for (int i = 0; i < 300; i++) {
