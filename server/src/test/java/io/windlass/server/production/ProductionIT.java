@@ -198,6 +198,11 @@ class ProductionIT {
     }
 
     @Test
+    void aPrometheusYmlKeepsToTheRightsOfItsTenant() {
+        ScrapeFlow.run(cluster, OTHER);
+    }
+
+    @Test
     void prometheusWritesSamplesAndAmtoolSeesTheAlertOnThem() throws IOException {
         String access =
                 "authorization: {credentials: %s}, tls_config: {ca_file: %s}"

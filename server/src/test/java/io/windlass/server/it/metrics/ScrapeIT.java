@@ -81,6 +81,7 @@ class ScrapeIT {
                 new ProcessBuilder(
                                 "prometheus",
                                 "--config.file=prometheus.yml",
+                                "--storage.tsdb.path=samples",
                                 "--web.listen-address=127.0.0.1:" + port)
                         .directory(directory.toFile())
                         .redirectError(directory.resolve("prometheus.log").toFile())
@@ -93,9 +94,9 @@ class ScrapeIT {
                     () ->
                             Files.readString(directory.resolve("prometheus.log"))
                                     .contains("ready to receive"));
-            Await.untilAsserted(() -> assertAlike(targets(peer), targets(http)));
-            Await.untilAsserted(() -> assertAlike(series(peer), series(http)));
-            assertTrue(series(http).size() > 100, "" + series(http));
+            Await.untilAsserted(() -> assertAlike(15, targets(peer), targets(http)));
+            Await.untilAsserted(() -> assertAlike(98, series(peer), series(http)));
+            givesItsExternalLabelsToAlerts(http);
             changesAllOrNothing(http, file);
         } finally {
             prometheus.destroyForcibly().onExit().join();
@@ -103,10 +104,11 @@ class ScrapeIT {
         }
     }
 
-    private static void assertAlike(Set<String> peer, Set<String> own) {
+    private static void assertAlike(int count, Set<String> peer, Set<String> own) {
         assertEquals(
                 peer.stream().filter(one -> !own.contains(one)).toList(),
                 own.stream().filter(one -> !peer.contains(one)).toList());
+        assertEquals(count, own.size());
     }
 
     private String file(String exporter) throws IOException {
@@ -151,11 +153,20 @@ class ScrapeIT {
     }
 
     private static Set<String> series(Client http) {
-        String query = "{job!='windlass',__name__!~'scrape_duration_seconds|scrape_series_added'}";
+        String query = "{job!~'windlass|',__name__!~'scrape_duration_seconds|scrape_series_added'}";
         Set<String> all = new TreeSet<>();
         MetricsIT.ask(http, query)
                 .forEach(one -> all.add(one.get("metric") + " " + one.at("/value/1")));
         return all;
+    }
+
+    private static void givesItsExternalLabelsToAlerts(Client http) {
+        String rule =
+                "{alert: A, expr: vector(1), annotations: {at: '{{ $externalLabels.site }}'}}";
+        http.put("/v1/alert-rules/site", "{interval: 1s, rules: [" + rule + "]}").expect(200);
+        Await.untilAsserted(
+                () -> http.get("/api/v1/alerts").has("/data/alerts/0/annotations/at", "test"));
+        http.delete("/v1/alert-rules/site");
     }
 
     private static void changesAllOrNothing(Client http, String file) {

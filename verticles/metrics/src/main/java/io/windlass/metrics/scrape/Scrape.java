@@ -63,6 +63,9 @@ public final class Scrape {
         /** Whether it gets a stale marker when it ends. */
         private boolean isTracked;
 
+        /** Whether its labels are too long for the store. */
+        private boolean isRefused;
+
         Known(byte[] key) {
             this.key = key;
         }
@@ -73,6 +76,7 @@ public final class Scrape {
         private int scraped;
         private int kept;
         private int added;
+        private int refused;
         private int bytes;
     }
 
@@ -104,13 +108,14 @@ public final class Scrape {
      *
      * @param startMillis the time of samples that have none
      * @param arrival counts its samples until they are stored
+     * @return the number of series that were left out for their long labels
      * @throws WireException if the page cannot be read; none of its samples are kept
      * @throws QueryException if it breaks a rule of the job; none are kept either
      */
-    synchronized void succeeded(
+    synchronized int succeeded(
             SampleStore store, Page page, long startMillis, long tookMillis, Arrival arrival) {
         if (isEnded) {
-            return;
+            return 0;
         }
         if (!target.isOwn()) {
             store.checkRoom();
@@ -134,11 +139,16 @@ public final class Scrape {
             batch.add(sample.timeMillis, sample.value);
         }
         reader.samples.forEach(sample -> sample.series.isTracked = sample.isTracked);
+        int refused = counts.refused;
+        for (int i = 0; i < refused; i++) {
+            batch.refuse();
+        }
         end(store, batch, startMillis);
         report(batch, startMillis, 1, tookMillis);
-        if (store.add(batch).refused() > 0) {
+        if (store.add(batch).refused() > refused) {
             throw new WireException(store.cardinality().refusal());
         }
+        return refused;
     }
 
     /** Ends all series of a target that does not answer. */
@@ -178,6 +188,16 @@ public final class Scrape {
         return target.isOwn() ? store.ownBatch() : store.batch(arrival);
     }
 
+    private static Known keyed(Labels labels) {
+        try {
+            return new Known(SampleBatch.key(labels));
+        } catch (WireException tooLong) {
+            Known refused = new Known(DROPPED);
+            refused.isRefused = true;
+            return refused;
+        }
+    }
+
     private static long bytes(String series, Known one) {
         return (long) KNOWN_BYTES + series.length() + one.key.length;
     }
@@ -204,6 +224,7 @@ public final class Scrape {
             one = one == null ? learn(series) : one;
             one.round = round;
             if (one.key.length == 0) {
+                counts.refused += one.isRefused ? 1 : 0;
                 return;
             }
             if (counts.kept++ % SAMPLES_AT_ONCE == 0) {
@@ -224,12 +245,11 @@ public final class Scrape {
             Map<String, String> scraped = Exposition.written(series);
             Exposition.normalize(type, scraped);
             Known one =
-                    new Known(
-                            keyedBy.stored(scraped, target.labels())
-                                    .map(SampleBatch::key)
-                                    .orElse(DROPPED));
+                    keyedBy.stored(scraped, target.labels())
+                            .map(Scrape::keyed)
+                            .orElseGet(() -> new Known(DROPPED));
             Known before = former.get(series);
-            if (before != null && Arrays.equals(before.key, one.key)) {
+            if (before != null && one.key.length > 0 && Arrays.equals(before.key, one.key)) {
                 known.put(series, former.remove(series));
                 return before;
             }

@@ -7,6 +7,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.PoolOptions;
 import io.windlass.edge.node.outbound.Egress;
@@ -26,7 +27,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /** Gets the pages of targets, and of servers that list targets. Any thread. */
@@ -140,12 +143,44 @@ public final class ScrapeClient {
                 begin -> {
                     int count = Math.min(busy.merge(server, 1, Integer::sum), pools.lastKey());
                     Future.succeededFuture(pools.ceilingEntry(count).getValue())
-                            .compose(pool -> pool.send(call, timeoutMillis, reader))
+                            .compose(pool -> send(pool, call, timeoutMillis, reader))
                             .onComplete(done -> context.runOnContext(end -> release(server)))
                             .recover(why -> Future.failedFuture(explained(why, timeoutMillis)))
                             .onComplete(page);
                 });
         return page.future();
+    }
+
+    /** Asks again if the server closes an idle connection just as the request goes out. */
+    private static <T> Future<T> send(
+            HttpExchanges pool,
+            HttpCall call,
+            long timeoutMillis,
+            Function<HttpClientResponse, Future<T>> reader) {
+        long start = System.nanoTime();
+        AtomicBoolean isAnswered = new AtomicBoolean();
+        return pool.send(
+                        call,
+                        timeoutMillis,
+                        reader.andThen(
+                                body -> {
+                                    isAnswered.set(true);
+                                    return body;
+                                }))
+                .recover(
+                        why -> {
+                            long left =
+                                    timeoutMillis
+                                            - TimeUnit.NANOSECONDS.toMillis(
+                                                    System.nanoTime() - start);
+                            boolean isClosed =
+                                    why instanceof HttpClosedException
+                                            || String.valueOf(why.getMessage())
+                                                    .contains("Connection reset");
+                            return isClosed && !isAnswered.get() && left > 0
+                                    ? pool.send(call, left, reader)
+                                    : Future.failedFuture(why);
+                        });
     }
 
     private void release(String server) {

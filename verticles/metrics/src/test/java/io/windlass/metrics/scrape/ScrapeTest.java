@@ -176,6 +176,13 @@ class ScrapeTest {
     }
 
     @Test
+    void aSeriesWithTooLongLabelsCostsItsNeighboursNothing() throws IOException {
+        page(0, "a 1\nb{c=\"" + "d".repeat(70_000) + "\"} 1\ne 1\n");
+
+        assertEquals(List.of("1.0", "1.0", "1.0"), values("{__name__=~\"a|b|e|up\"}"));
+    }
+
+    @Test
     void quotedNamesAndEmptyBracesAreRead() throws IOException {
         page(0, "\uFEFFa{ } 1\n{\"http.requests\", \"status.code\" = \"200\"} 2\n");
 

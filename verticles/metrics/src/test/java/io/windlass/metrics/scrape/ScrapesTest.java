@@ -45,6 +45,7 @@ class ScrapesTest {
     private SampleStores stores;
     private Scrapes scrapes;
     private String exporter;
+    private int closing;
 
     @BeforeEach
     void start() throws IOException {
@@ -78,6 +79,12 @@ class ScrapesTest {
     private void serve(HttpServerRequest request) {
         if (request.path().equals("/metrics")) {
             request.response().end("a 1\n");
+        } else if (request.path().equals("/closing")) {
+            if (closing++ % 2 == 0) {
+                request.connection().close();
+            } else {
+                request.response().end("a 1\n");
+            }
         } else if (request.path().equals("/probe")) {
             // No probe is answered until all of them are under way.
             held.add(request);
@@ -125,6 +132,15 @@ class ScrapesTest {
         follow(0, "{targets: ['EXPORTER'], metrics_path: /never, scrape_interval: 100ms}");
 
         await(0, one -> one.state().error(), List.of("the time-out of 100ms has passed"));
+    }
+
+    @Test
+    void aConnectionThatClosesBeforeItsAnswerCostsNoScrape() {
+        follow(0, "{targets: ['EXPORTER'], metrics_path: /closing, interval_seconds: 1}");
+
+        Scraper scraper = pool(0).active().get(0);
+
+        assertEquals("", Await.until(scraper::state, state -> state.startMillis() > 0).error());
     }
 
     @Test
