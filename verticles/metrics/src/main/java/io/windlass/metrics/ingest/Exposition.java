@@ -23,7 +23,8 @@ import java.util.regex.Pattern;
 public final class Exposition {
     private static final Pattern ABOUT =
             Pattern.compile(
-                    "(?s)#[ \\t]+(TYPE|HELP|UNIT)[ \\t]+(\"(?:[^\"\\\\]|\\\\.)*+\"|\\S+)[ \\t]*(.*)");
+                    "(?s)#[ \\t]+(TYPE|HELP|UNIT)[ \\t]+"
+                            + "(\"(?:[^\"\\\\]|\\\\.)*+\"|\\S+)[ \\t]*(.*)");
     private static final Pattern DECIMAL =
             Pattern.compile("[+-]?+(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
     private static final double MILLIS = 1_000;

@@ -14,11 +14,7 @@ import io.windlass.edge.node.outbound.Network;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.metrics.scrape.job.TargetGroup;
 import io.windlass.metrics.scrape.job.TargetSource.DnsName;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +27,7 @@ import java.util.stream.Stream;
 public final class DnsDiscovery {
     private final Vertx vertx;
     private final DnsClientOptions server;
-    private final Path resolverFile;
+    private final SearchDomains domains;
     private final AddressPolicy policy;
     private Optional<DnsClient> client = Optional.empty();
 
@@ -45,7 +41,7 @@ public final class DnsDiscovery {
         this.vertx = vertx;
         this.policy = policy;
         this.server = server;
-        this.resolverFile = resolverFile;
+        this.domains = new SearchDomains(resolverFile);
     }
 
     private synchronized DnsClient client() {
@@ -58,25 +54,8 @@ public final class DnsDiscovery {
      * search domains, and learns no address that it may not reach.
      */
     Future<List<TargetGroup>> groups(int tenant, DnsName source) {
-        return vertx.executeBlocking(() -> candidates(tenant, source.name()), false)
+        return vertx.executeBlocking(() -> domains.candidates(tenant, source.name()), false)
                 .compose(names -> first(tenant, source, names));
-    }
-
-    private List<String> candidates(int tenant, String name) throws IOException {
-        List<String> names = new ArrayList<>();
-        if (tenant == Principal.OWNER && !name.endsWith(".") && Files.isReadable(resolverFile)) {
-            for (String line : Files.readAllLines(resolverFile)) {
-                if (line.matches("(search|domain)\\s.*")) {
-                    names.clear();
-                    Arrays.stream(line.split("\\s+", -1))
-                            .skip(1)
-                            .filter(domain -> domain.matches("\\w[\\w.-]*"))
-                            .forEach(domain -> names.add(name + "." + domain));
-                }
-            }
-        }
-        names.add(name.contains(".") ? 0 : names.size(), name);
-        return names;
     }
 
     private Future<List<TargetGroup>> first(int tenant, DnsName source, List<String> names) {

@@ -45,7 +45,7 @@ class ScrapeJobTest {
                 relabel_configs[0].target_label | relabel_configs: [{source_labels: [a]}]
                 relabel_configs[0].modulus | relabel_configs: [{action: hashmod, target_label: a}]
                 relabel_configs[0].source | relabel_configs: [{action: keep, source: a}]
-                relabel_configs[0].target_label | relabel_configs: [{action: labeldrop, target_label: a}]
+                relabel_configs[0].modulus | relabel_configs: [{action: labeldrop, modulus: 2}]
                 basic_auth.pasword | basic_auth: {username: a, pasword: b}
                 basic_auth.password | basic_auth: {username: a, password: <secret>}
                 authorization | {basic_auth: {username: a}, bearer_token: b}
