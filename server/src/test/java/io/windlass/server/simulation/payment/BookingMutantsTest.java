@@ -68,25 +68,25 @@ class BookingMutantsTest {
                 Stays.class,
                 bug(
                         "a room is sold twice",
-                        "hotel/Selling",
+                        "hotel/state/Selling",
                         "night.left() < rooms",
                         "night.left() < rooms - 1",
                         "sold twice"),
                 bug(
                         "money is kept after a cancellation",
-                        "hotel/CancelReservation",
+                        "hotel/rules/CancelReservation",
                         "now.status() == Status.PAID ? refund(now, moment) : 0",
                         "0",
                         "money"),
                 bug(
                         "rooms of a payment on its way are given to others",
-                        "hotel/Reservation",
+                        "hotel/state/Reservation",
                         "return this == DRAFT || this == PENDING || this == PAID;",
                         "return this == DRAFT || this == PAID;",
                         "sold twice"),
                 bug(
                         "an outcome is not noted, and comes again",
-                        "hotel/ReservationSettled",
+                        "hotel/rules/ReservationSettled",
                         "state.channels().receive(cause.arrival());",
                         "",
                         ""));
@@ -110,7 +110,7 @@ class BookingMutantsTest {
                         "charged twice"),
                 bug(
                         "a cancelled stay does not end its payment",
-                        "hotel/ReservationCancelled",
+                        "hotel/rules/ReservationCancelled",
                         "if (before.isOnline()) {",
                         "if (before.isOnline() && refund > 0) {",
                         "money"));

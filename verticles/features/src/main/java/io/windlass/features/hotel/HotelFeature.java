@@ -1,5 +1,21 @@
 package io.windlass.features.hotel;
 
+import io.windlass.features.hotel.api.HotelEndpoints;
+import io.windlass.features.hotel.api.HotelGlossary;
+import io.windlass.features.hotel.api.ReservationEndpoints;
+import io.windlass.features.hotel.rules.AftermathCommand;
+import io.windlass.features.hotel.rules.CancelReservation;
+import io.windlass.features.hotel.rules.EndDraft;
+import io.windlass.features.hotel.rules.HotelCommand;
+import io.windlass.features.hotel.rules.HotelEvent;
+import io.windlass.features.hotel.rules.NoteTidings;
+import io.windlass.features.hotel.rules.PackNights;
+import io.windlass.features.hotel.state.HotelRejection;
+import io.windlass.features.hotel.state.HotelWebhooks;
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Night;
+import io.windlass.features.hotel.state.RefusedRefunds;
+import io.windlass.features.hotel.state.Stay;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.channel.ChannelFeature;
@@ -17,6 +33,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -141,12 +158,18 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
 
     @Override
     public List<Effect<Hotels>> effects(Hotels committed, long nowNanos) {
-        return Tidings.effects(committed, nowNanos);
+        return NoteTidings.effects(committed, nowNanos);
     }
 
     @Override
     public List<Command<Hotels>> due(Hotels committed, long nowNanos) {
-        List<Command<Hotels>> due = committed.refused.due(committed, nowNanos, DUE_MAX);
+        List<Command<Hotels>> due = new ArrayList<>();
+        for (RefusedRefunds.Refused one : committed.refused.due(committed, nowNanos, DUE_MAX)) {
+            due.add(
+                    one.isFirst()
+                            ? new AftermathCommand.NoteRefusedRefund(one.id())
+                            : new CancelReservation(one.id(), "", false, List.of()));
+        }
         committed
                 .byEnd
                 .between(0, nowNanos, DUE_MAX)

@@ -1,5 +1,6 @@
 package io.windlass.features.hotel;
 
+import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.payment.PaymentFeature;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.wallet.WalletFeature;

@@ -3,6 +3,7 @@ package io.windlass.features.hotel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.hotel.rules.NoteTidings;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.JsonText;
@@ -107,7 +108,7 @@ class OnlineStaysTest {
         house.cancel(draft);
 
         List<String> announced =
-                Tidings.effects(house.committed(), Long.MAX_VALUE - 1).stream()
+                NoteTidings.effects(house.committed(), Long.MAX_VALUE - 1).stream()
                         .map(
                                 effect ->
                                         JsonText.of(

@@ -3,6 +3,8 @@ package io.windlass.features.hotel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.hotel.api.DeskWatcher;
+import io.windlass.features.hotel.state.Hotel;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;

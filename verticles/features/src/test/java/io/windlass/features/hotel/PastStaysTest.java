@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.hotel.rules.OwnerCommand;
+import io.windlass.features.hotel.state.Night;
+import io.windlass.features.hotel.state.NightBlock;
+import io.windlass.features.hotel.state.Stay;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.time.Duration;
 import java.time.LocalDate;

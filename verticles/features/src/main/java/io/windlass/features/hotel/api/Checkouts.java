@@ -1,0 +1,91 @@
+package io.windlass.features.hotel.api;
+
+import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
+
+import io.windlass.features.hotel.rules.PayOnline;
+import io.windlass.features.hotel.rules.PayReservation;
+import io.windlass.features.hotel.state.HotelDocuments;
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.payment.rules.PaymentOrder;
+import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.kernel.answer.Answer.Success;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.record.RecordRequest;
+import io.windlass.kernel.rule.Command;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/** The endpoint that pays drafts, from an account or at the payment provider. */
+final class Checkouts {
+    private Checkouts() {}
+
+    /** A request to pay a draft from an account or by card. */
+    private record Paying(
+            Reservation.Id id,
+            @Property(value = "The wallet account that pays.", example = "alice")
+                    Optional<String> accountId,
+            @Property(
+                            value =
+                                    "The URL that the guest returns to after paying by card,"
+                                            + " instead of an account.",
+                            example = "https://hotel.example/thanks",
+                            max = PaymentSettings.URL_CHARS_MAX,
+                            pattern = PaymentSettings.URL_PATTERN)
+                    Optional<String> returnUrl) {}
+
+    static Endpoint<Hotels> endpoint(String path, PaymentSettings payments) {
+        RecordRequest<Paying> form = RecordRequest.of(Paying.class, Endpoint.Method.POST, path);
+        return new Endpoint<>(
+                622,
+                Endpoint.Method.POST,
+                path,
+                WRITE,
+                "Pays a draft from an account of the wallet, or at the payment provider",
+                form.fields(),
+                Optional.empty(),
+                new Verb.Submit<>(
+                        RecordEndpoint.result(HotelDocuments.Payment.class),
+                        List.of(Success.CREATED, Success.PENDING),
+                        request -> pay(form.read(request), request.tenant(), payments)));
+    }
+
+    private static Read<Verb.Intent<Hotels>> pay(
+            Paying paying, int tenant, PaymentSettings payments) {
+        if (paying.accountId.isPresent() == paying.returnUrl.isPresent()) {
+            return Read.bad(
+                    FieldType.INVALID_FIELD, "account_id", "send either account_id or return_url");
+        }
+        Reservation.Id id = paying.id;
+        return paying.accountId
+                .map(
+                        account ->
+                                intent(
+                                        id,
+                                        account,
+                                        place -> new PayReservation(id, account, place)))
+                .orElseGet(
+                        () -> {
+                            PaymentSettings.Ticket ticket = payments.ticket(tenant);
+                            String url = paying.returnUrl.orElseThrow();
+                            return intent(
+                                    id,
+                                    PaymentOrder.HOME,
+                                    place -> new PayOnline(id, url, ticket, place));
+                        });
+    }
+
+    /** Routes a command that needs the partition of the id {@code other}. */
+    private static Read<Verb.Intent<Hotels>> intent(
+            Reservation.Id id, String other, IntFunction<? extends Command<Hotels>> command) {
+        Route route = Route.of(id.tenant(), id.reservationId(), other);
+        return Read.good(new Verb.Intent<>(route, command.apply(0), command));
+    }
+}

@@ -1,0 +1,196 @@
+package io.windlass.features.hotel.api;
+
+import io.windlass.features.hotel.state.Arrivals.Guests;
+import io.windlass.features.hotel.state.Booking;
+import io.windlass.features.hotel.state.Hotel;
+import io.windlass.features.hotel.state.HotelRejection;
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.hotel.state.RoomType;
+import io.windlass.features.hotel.state.Stay;
+import io.windlass.features.wallet.orders.AmountType;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.rule.Moment;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Questions of the front desk. */
+sealed interface DeskQuestion extends Question<Hotels> {
+    /** Asks for a hotel. */
+    record ShowHotel(Hotel.Id id) implements DeskQuestion {
+        @Override
+        public Finding<Hotels> ask(Hotels committed, Moment now) {
+            return Finding.found(
+                    committed.hotels.find(id).map(Hotel::told), HotelRejection.HOTEL_NOT_FOUND);
+        }
+    }
+
+    /** Asks for a reservation. */
+    record ShowReservation(Reservation.Id id) implements DeskQuestion {
+        @Override
+        public Finding<Hotels> ask(Hotels committed, Moment now) {
+            return Finding.found(
+                    committed.reservations.find(id).map(one -> Booking.of(one, committed)),
+                    HotelRejection.RESERVATION_NOT_FOUND);
+        }
+    }
+
+    /** Asks for the reservations that include a night. */
+    record ShowNight(
+            Hotel.Id id,
+            @Property(value = "The night.", example = "2027-03-01") LocalDate date,
+            @Property(
+                            value = "The page size.",
+                            example = "100",
+                            min = 1,
+                            max = 1_000,
+                            defaultValue = "100")
+                    int limit,
+            @Property(
+                            value = "The next_cursor of the previous page.",
+                            example = "17",
+                            max = 18,
+                            pattern = "^[0-9]{1,18}$")
+                    Optional<String> cursor)
+            implements DeskQuestion {
+        @Override
+        public Finding<Hotels> ask(Hotels committed, Moment now) {
+            Optional<Hotel> hotel = committed.hotels.find(id);
+            if (hotel.isEmpty()) {
+                return new Finding.Found<>(Answer.rejected(HotelRejection.HOTEL_NOT_FOUND));
+            }
+            long last = cursor.map(Long::parseLong).orElse(0L);
+            List<Guests> found =
+                    committed.stays.in(hotel.get().number(), date).stream()
+                            .filter(one -> one.number() > last && one.status() != Status.EXPIRED)
+                            .sorted(Comparator.comparingLong(Guests::number))
+                            .limit(limit + 1L)
+                            .toList();
+            List<Guests> page = found.subList(0, Math.min(limit, found.size()));
+            return new Finding.Found<>(
+                    Answer.done(
+                            new Page(
+                                    page.stream()
+                                            .map(one -> one.reservation().get())
+                                            .map(one -> Booking.of(one, committed))
+                                            .toList(),
+                                    found.size() > page.size()
+                                            ? Optional.of(
+                                                    Long.toString(
+                                                            page.get(page.size() - 1).number()))
+                                            : Optional.empty())));
+        }
+    }
+
+    /** A page of reservations. */
+    record Page(
+            @Property("The reservations, oldest first.") List<Booking> reservations,
+            @Property(value = "The cursor of the next page.", example = "17")
+                    Optional<String> nextCursor)
+            implements RecordDocument {}
+
+    /** Asks for the arrivals of a day and the guests over capacity. */
+    record ShowArrivals(
+            Hotel.Id id, @Property(value = "The day.", example = "2027-03-01") LocalDate date)
+            implements DeskQuestion {
+        @Override
+        public Finding<Hotels> ask(Hotels committed, Moment now) {
+            Optional<Hotel> hotel = committed.hotels.find(id);
+            if (hotel.isEmpty()) {
+                return new Finding.Found<>(Answer.rejected(HotelRejection.HOTEL_NOT_FOUND));
+            }
+            List<Guests> inHouse =
+                    committed.stays.in(hotel.get().number(), date).stream()
+                            .filter(one -> one.status() == Status.PAID)
+                            .toList();
+            List<Reservation> arriving =
+                    inHouse.stream()
+                            .filter(one -> one.checkIn().equals(date))
+                            .map(one -> one.reservation().get())
+                            .toList();
+            Denomination money = hotel.get().money();
+            return new Finding.Found<>(
+                    Answer.done(
+                            new Day(
+                                    arriving.stream().map(one -> Arrival.of(one, money)).toList(),
+                                    tooMany(excess(committed, hotel.get(), inHouse), arriving)
+                                            .stream()
+                                            .map(one -> Arrival.of(one, money))
+                                            .toList())));
+        }
+
+        /** The rooms that are missing, by the number of the type of room. */
+        private Map<Integer, Integer> excess(Hotels committed, Hotel hotel, List<Guests> inHouse) {
+            Map<Integer, Integer> excess = new TreeMap<>();
+            inHouse.forEach(one -> excess.merge(one.roomType(), one.rooms(), Integer::sum));
+            for (RoomType type : Availability.roomTypes(committed, hotel)) {
+                int rooms = committed.offer(hotel, type, date).rooms();
+                excess.computeIfPresent(type.number(), (number, taken) -> taken - rooms);
+            }
+            return excess;
+        }
+
+        /** Picks the cheapest arrivals until the others have rooms. */
+        private static List<Reservation> tooMany(
+                Map<Integer, Integer> excess, List<Reservation> arriving) {
+            List<Reservation> moved = new ArrayList<>();
+            arriving.stream()
+                    .sorted(Comparator.comparingLong(Reservation::total))
+                    .forEach(
+                            one -> {
+                                int missing = excess.getOrDefault(one.roomType(), 0);
+                                if (missing > 0) {
+                                    moved.add(one);
+                                    excess.put(one.roomType(), missing - one.stay().rooms());
+                                }
+                            });
+            return moved;
+        }
+    }
+
+    /** The arrivals of a day. */
+    record Day(
+            @Property("The paid reservations that check in on this day.") List<Arrival> arrivals,
+            @Property("The arrivals to move to another hotel, cheapest first.")
+                    List<Arrival> overCapacity)
+            implements RecordDocument {}
+
+    /** A guest's name and address. */
+    record Person(
+            @Property(value = "The name.", example = "Ann Lee") String name,
+            @Property(
+                            value = "The email address; empty if unknown.",
+                            example = "ann@example.org",
+                            max = 256)
+                    String email) {}
+
+    /** An arriving reservation. */
+    record Arrival(
+            Reservation.Id id,
+            @Property("The guest.") Person guest,
+            @Property(value = "The type of room.", example = "double") String roomType,
+            @Property(value = "The number of rooms.", example = "1") int rooms,
+            @Property(value = "The price.", example = "450.00", type = AmountType.class)
+                    String total) {
+        static Arrival of(Reservation one, Denomination money) {
+            Stay stay = one.stay();
+            return new Arrival(
+                    one.id(),
+                    new Person(stay.guest().name(), stay.guest().email().orElse("")),
+                    stay.roomType(),
+                    stay.rooms(),
+                    money.format(one.total()));
+        }
+    }
+}

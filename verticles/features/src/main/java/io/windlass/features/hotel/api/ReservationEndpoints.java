@@ -1,0 +1,82 @@
+package io.windlass.features.hotel.api;
+
+import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
+import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
+import static io.windlass.kernel.record.RecordEndpoint.get;
+
+import io.windlass.features.hotel.rules.MakeDraft;
+import io.windlass.features.hotel.rules.MakeDraftOnce;
+import io.windlass.features.hotel.state.Booking;
+import io.windlass.features.hotel.state.HotelDocuments;
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.kernel.answer.Answer.Success;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.record.RecordRequest;
+import io.windlass.kernel.rule.CommandId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The endpoints of guests. */
+public final class ReservationEndpoints {
+    private static final String ALL_PATH = "/v1/reservations";
+    static final String PATH = ALL_PATH + "/{reservation_id}";
+    private static final String DRAFT_PATH = ALL_PATH + "/draft";
+
+    private static final RecordRequest<MakeDraft> DRAFT =
+            RecordRequest.of(MakeDraft.class, Endpoint.Method.POST, DRAFT_PATH);
+    private static final Field<String> KEY =
+            Field.optional("idempotency_key", FieldTypes.name(FieldType.INVALID_FIELD), "click-1");
+
+    /** All endpoints, with card payments at the provider of {@code payments}. */
+    public static List<Endpoint<Hotels>> all(PaymentSettings payments) {
+        return List.of(
+                new Endpoint<>(
+                        621,
+                        Endpoint.Method.POST,
+                        DRAFT_PATH,
+                        WRITE,
+                        "Holds rooms and locks their price",
+                        draftFields(),
+                        Optional.of(KEY),
+                        new Verb.Submit<>(
+                                RecordEndpoint.result(HotelDocuments.Draft.class),
+                                List.of(Success.CREATED),
+                                ReservationEndpoints::draft)),
+                Checkouts.endpoint(ALL_PATH, payments),
+                get(623, PATH, READ, "Reads a reservation")
+                        .asks(DeskQuestion.ShowReservation.class, Booking.class),
+                ReservationWatcher.endpoint(PATH + "/live"),
+                Cancellations.ENDPOINT,
+                ListStuckRefunds.ENDPOINT);
+    }
+
+    private ReservationEndpoints() {}
+
+    private static List<Field<?>> draftFields() {
+        List<Field<?>> fields = new ArrayList<>(DRAFT.fields());
+        fields.add(KEY);
+        return List.copyOf(fields);
+    }
+
+    private static Read<Verb.Intent<Hotels>> draft(Request request) {
+        MakeDraft draft = DRAFT.read(request);
+        Route route = Route.of(request.tenant(), draft.stay().hotelId());
+        return Read.good(
+                request.find(KEY)
+                        .map(
+                                key ->
+                                        new Verb.Intent<>(
+                                                route, new MakeDraftOnce(CommandId.of(key), draft)))
+                        .orElseGet(() -> new Verb.Intent<>(route, draft)));
+    }
+}

@@ -1,0 +1,113 @@
+package io.windlass.features.hotel.rules;
+
+import io.windlass.features.hotel.state.Aftermath;
+import io.windlass.features.hotel.state.HotelWebhooks;
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.payment.state.PaymentOutcome;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
+
+/** Events of refunds that are late or fail, and of disputed charges. */
+sealed interface AftermathEvent extends HotelEvent {
+    /** The command that caused this event. */
+    Command<Hotels> cause();
+
+    @Override
+    default Command<Hotels> cause(Hotels state) {
+        return cause();
+    }
+
+    @Override
+    default Answer answer(Hotels state, Moment moment) {
+        return Answer.done(out -> {});
+    }
+
+    /** The provider has reported on the refund or the charge of a reservation. */
+    @Message(value = 0x068D, format = 3)
+    record LaterSettled(AftermathCommand.SettleLater cause) implements AftermathEvent {
+        @Override
+        public void evolve(Hotels state, Moment moment) {
+            state.channels().receive(cause.arrival());
+            state.reservations
+                    .find(SettleReservation.id(cause.outcome().subject()))
+                    .filter(Reservation::isOnline)
+                    .ifPresent(now -> settle(state, now, moment));
+        }
+
+        private void settle(Hotels state, Reservation now, Moment moment) {
+            Aftermath before = state.aftermath(now.id());
+            switch (cause.outcome().news()) {
+                case DISPUTED -> {
+                    state.aftermaths.put(
+                            new Aftermath(
+                                    now.id(), before.refund(), Aftermath.ChargeStatus.DISPUTED));
+                    state.announce(now.id(), HotelWebhooks.DISPUTED, moment);
+                }
+                case CHARGED_BACK -> {
+                    state.aftermaths.put(
+                            new Aftermath(
+                                    now.id(),
+                                    before.refund(),
+                                    Aftermath.ChargeStatus.CHARGED_BACK));
+                    state.announce(now.id(), HotelWebhooks.CHARGED_BACK, moment);
+                }
+                case PAID ->
+                        state.aftermaths.put(
+                                new Aftermath(
+                                        now.id(), before.refund(), Aftermath.ChargeStatus.PAID));
+                default -> settleRefund(state, now, before, moment);
+            }
+        }
+
+        /**
+         * News of the cancellation's refund may come before its amount; other refunds are the
+         * shop's.
+         */
+        private void settleRefund(Hotels state, Reservation now, Aftermath before, Moment moment) {
+            Reservation.Money money = now.money();
+            boolean isBooked =
+                    money.giving() == Reservation.Giving.DONE
+                            || money.giving() == Reservation.Giving.REFUSED;
+            if (now.status() != Reservation.Status.CANCELLED
+                    || (isBooked && money.refund() != cause.outcome().amount())) {
+                return;
+            }
+            boolean isFailed = cause.outcome().news() == PaymentOutcome.News.REFUND_FAILED;
+            if (isBooked) {
+                state.put(
+                        now.with(
+                                now.status(),
+                                money.given(
+                                        isFailed
+                                                ? Reservation.Giving.REFUSED
+                                                : Reservation.Giving.DONE)),
+                        moment);
+            }
+            if (cause.outcome().news() == PaymentOutcome.News.REFUND_SUCCEEDED) {
+                before.refunded(state, moment);
+                return;
+            }
+            state.aftermaths.put(
+                    before.with(
+                            isFailed
+                                    ? Aftermath.RefundStatus.FAILED
+                                    : Aftermath.RefundStatus.PENDING));
+            if (isFailed && isBooked) {
+                state.announce(now.id(), HotelWebhooks.REFUND_FAILED, moment);
+            }
+        }
+    }
+
+    /** The wallet has refused a refund for the first time. */
+    @Message(value = 0x068E, format = 3)
+    record RefusedRefundNoted(AftermathCommand.NoteRefusedRefund cause) implements AftermathEvent {
+        @Override
+        public void evolve(Hotels state, Moment moment) {
+            state.aftermaths.put(state.aftermath(cause.id()).with(Aftermath.RefundStatus.OPEN));
+            state.announce(cause.id(), HotelWebhooks.REFUND_FAILED, moment);
+        }
+    }
+}

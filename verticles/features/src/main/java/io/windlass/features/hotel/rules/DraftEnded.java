@@ -1,0 +1,33 @@
+package io.windlass.features.hotel.rules;
+
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
+
+/** A draft expired, or an expired draft was removed. */
+@Message(value = 0x0686, format = 2)
+record DraftEnded(EndDraft cause) implements HotelEvent {
+    @Override
+    public void evolve(Hotels state, Moment moment) {
+        Reservation now = state.reservations.find(cause.id()).orElseThrow();
+        if (now.status() == Status.EXPIRED) {
+            state.reservations.remove(cause.id());
+        } else {
+            state.put(now.with(Status.EXPIRED, now.money()), moment);
+        }
+    }
+
+    @Override
+    public Answer answer(Hotels state, Moment moment) {
+        return Answer.done(out -> {});
+    }
+
+    @Override
+    public Command<Hotels> cause(Hotels state) {
+        return cause;
+    }
+}

@@ -1,0 +1,40 @@
+package io.windlass.features.hotel.rules;
+
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+
+/**
+ * Single nights moved into blocks, where all later events write theirs. Later drafts also get ids
+ * that a restore cannot repeat.
+ */
+@Message(value = 0x068F, format = 3)
+record NightsPacked(PackNights cause) implements HotelEvent {
+    @Override
+    public void evolve(Hotels state, Moment moment) {
+        state.nights.pack(cause.ids(), moment.sequence());
+    }
+
+    @Override
+    public Answer answer(Hotels state, Moment moment) {
+        return Answer.done(out -> {});
+    }
+
+    @Override
+    public Command<Hotels> cause(Hotels state) {
+        return cause;
+    }
+
+    /** Logs {@code event}, behind the first of these events unless an upgrade is under way. */
+    static Outcome<Hotels> before(HotelEvent event, Hotels state) {
+        return state.nights.isPacking()
+                ? Outcome.logged(event)
+                : new Outcome.Logged<>(
+                        List.of(new NightsPacked(new PackNights(List.of())), event),
+                        List.of(event));
+    }
+}

@@ -1,0 +1,39 @@
+package io.windlass.features.hotel.rules;
+
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Tidings;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.webhook.WebhookOutbox;
+import java.util.List;
+
+/** Records the result of a webhook delivery. Sent by the node, perhaps more than once. */
+@Message(value = 0x060D, format = 2)
+public record NoteTidings(long sequence, int attempt, boolean isDone) implements HotelCommand {
+    private static final int AT_ONCE = 100;
+
+    /** The deliveries that are due. */
+    public static List<Effect<Hotels>> effects(Hotels committed, long nowNanos) {
+        return committed.tidings.due(nowNanos, AT_ONCE).stream()
+                .map(one -> effect(one, committed))
+                .toList();
+    }
+
+    private static Effect<Hotels> effect(Tidings one, Hotels committed) {
+        int attempt = one.retry().attempts();
+        return new Effect<>(
+                one.sequence() + "/" + attempt,
+                () -> one.announcement(committed),
+                result -> new NoteTidings(one.sequence(), attempt, WebhookOutbox.isFinal(result)));
+    }
+
+    @Override
+    public Outcome<Hotels> decide(Hotels state, Moment moment) {
+        return state.tidings.awaits(sequence, attempt)
+                ? Outcome.logged(new TidingsNoted(this))
+                : Outcome.answered(Answer.done(out -> {}));
+    }
+}

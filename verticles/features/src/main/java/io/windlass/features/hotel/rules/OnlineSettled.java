@@ -1,0 +1,120 @@
+package io.windlass.features.hotel.rules;
+
+import io.windlass.features.hotel.state.Aftermath;
+import io.windlass.features.hotel.state.HotelDocuments;
+import io.windlass.features.hotel.state.HotelRejection;
+import io.windlass.features.hotel.state.HotelWebhooks;
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.hotel.state.Reservation.Giving;
+import io.windlass.features.hotel.state.Reservation.Online;
+import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.payment.state.PaymentOutcome;
+import io.windlass.features.payment.state.PaymentOutcome.News;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Answer.Success;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.EndingEvent;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.Key;
+
+/**
+ * The status of a card payment changed. A reservation that was cancelled meanwhile stays cancelled
+ * and is refunded.
+ *
+ * @param total minor units
+ * @param online the payment
+ */
+@Message(value = 0x068B, format = 2)
+record OnlineSettled(SettleOnline cause, long total, Online online)
+        implements HotelEvent, EndingEvent<Hotels> {
+    @Override
+    public void evolve(Hotels state, Moment moment) {
+        state.channels().receive(cause.arrival());
+        Reservation now = state.reservations.find(cause.id()).orElseThrow();
+        PaymentOutcome outcome = cause.outcome();
+        if (now.status() == Status.PENDING) {
+            state.put(after(now, moment), moment);
+        } else if (outcome.news() == News.GIVEN_BACK) {
+            Giving giving =
+                    outcome.amount() == 0 && now.money().refund() == 0
+                            ? Giving.NOTHING
+                            : Giving.DONE;
+            boolean isFailed =
+                    outcome.amount() > 0
+                            && state.aftermath(now.id()).refund() == Aftermath.RefundStatus.FAILED;
+            state.put(
+                    now.with(
+                            now.status(),
+                            now.money()
+                                    .given(isFailed ? Giving.REFUSED : giving, outcome.amount())),
+                    moment);
+            if (isFailed) {
+                state.announce(now.id(), HotelWebhooks.REFUND_FAILED, moment);
+            }
+        }
+    }
+
+    private Reservation after(Reservation now, Moment moment) {
+        return switch (cause.outcome().news()) {
+            case OPENED -> now.with(Status.PENDING, now.money().opened());
+            case PAID -> now.with(Status.PAID, now.money().paidAt(moment.sequence()));
+            default -> now.with(Status.DRAFT, now.money());
+        };
+    }
+
+    /** The answer to the waiting request. */
+    @Override
+    public Answer answer(Hotels state, Moment moment) {
+        String shown = state.money(cause.id()).format(total);
+        return switch (cause.outcome().news()) {
+            case OPENED -> page(state, cause.id(), shown, online, moment.position());
+            case REFUSED -> Answer.rejected(cause.outcome().rejection().orElseThrow());
+            case GIVEN_BACK ->
+                    Answer.done(
+                            HotelDocuments.Cancellation.of(
+                                    state, cause.id(), Status.CANCELLED, cause.outcome().amount()));
+            case PAID ->
+                    Answer.created(
+                            HotelDocuments.online(
+                                    cause.id(),
+                                    Status.PAID,
+                                    shown,
+                                    online.attempt(),
+                                    "",
+                                    moment.position()));
+            default -> Answer.rejected(HotelRejection.DRAFT_EXPIRED);
+        };
+    }
+
+    /** The answer while the checkout page is open. */
+    static Answer waiting(Hotels state, Reservation now, Moment moment) {
+        return page(
+                state,
+                now.id(),
+                state.money(now.id()).format(now.total()),
+                now.money().online(),
+                moment.position(now.money().paid()));
+    }
+
+    private static Answer page(
+            Hotels state, Reservation.Id id, String total, Online online, String position) {
+        return new Answer.Accepted(
+                Success.PENDING,
+                HotelDocuments.online(
+                        id, Status.PENDING, total, online.attempt(), state.page(online), position));
+    }
+
+    @Override
+    public Key outcomeKey() {
+        return cause.outcome().news() == News.GIVEN_BACK
+                ? CancelReservation.outcomeKey(cause.id())
+                : PayReservation.outcomeKey(cause.id());
+    }
+
+    @Override
+    public Command<Hotels> cause(Hotels state) {
+        return cause;
+    }
+}

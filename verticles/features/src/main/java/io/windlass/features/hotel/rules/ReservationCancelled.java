@@ -1,0 +1,74 @@
+package io.windlass.features.hotel.rules;
+
+import io.windlass.features.hotel.state.Hotel;
+import io.windlass.features.hotel.state.HotelDocuments;
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.payment.rules.PaymentOrder;
+import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
+
+/**
+ * A reservation was cancelled. A further event of this kind retries a refused refund.
+ *
+ * @param refund the refund in minor units
+ */
+@Message(value = 0x0688, format = 2)
+record ReservationCancelled(CancelReservation cause, long refund) implements HotelEvent {
+    @Override
+    public void evolve(Hotels state, Moment moment) {
+        Reservation before = state.reservations.find(cause.id()).orElseThrow();
+        Reservation after =
+                before.with(
+                        Status.CANCELLED, before.money().cancelledAt(moment.sequence(), refund));
+        state.put(after, moment);
+        if (before.isOnline()) {
+            giveBack(state, moment, before, after);
+        } else if (refund > 0) {
+            Hotel hotel = state.hotels.find(cause.id().hotelId()).orElseThrow();
+            new TransferOrder(
+                            SettleReservation.NUMBER,
+                            SettleReservation.subject(cause.id()),
+                            after.transactionId(),
+                            cause.id().tenant(),
+                            hotel.account(),
+                            after.account(),
+                            refund,
+                            hotel.money().currency())
+                    .send(state.channels(), moment);
+        }
+    }
+
+    /** Orders the refund of a card payment. One that was still pending is refunded in full. */
+    private void giveBack(Hotels state, Moment moment, Reservation before, Reservation after) {
+        long amount = before.status() == Status.PENDING ? before.total() : refund;
+        if (amount > 0) {
+            int attempt = before.money().online().attempt();
+            PaymentOrder.end(
+                    state.channels(),
+                    moment,
+                    before.money().partition(),
+                    SettleOnline.back(cause.id()),
+                    new PaymentOrder.Id(cause.id().tenant(), cause.id().transaction(attempt)),
+                    after.transactionId(),
+                    amount);
+        }
+    }
+
+    @Override
+    public Answer answer(Hotels state, Moment moment) {
+        String shown = state.money(cause.id()).format(refund);
+        return new Answer.Accepted(
+                refund == 0 ? Answer.Success.DONE : Answer.Success.PENDING,
+                new HotelDocuments.Cancellation(cause.id(), Status.CANCELLED, shown));
+    }
+
+    @Override
+    public Command<Hotels> cause(Hotels state) {
+        return cause;
+    }
+}

@@ -1,0 +1,77 @@
+package io.windlass.features.hotel.rules;
+
+import io.windlass.base.wire.Hashes;
+import io.windlass.features.hotel.state.Hotel;
+import io.windlass.features.hotel.state.HotelDocuments;
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.hotel.state.RoomType;
+import io.windlass.features.hotel.state.Stay;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Rooms are held for a guest at these prices.
+ *
+ * @param key the idempotency key, if any
+ * @param nights the price of a room in each night
+ */
+@Message(value = 0x0685, format = 2)
+record ReservationDrafted(Optional<CommandId> key, MakeDraft draft, List<Reservation.Price> nights)
+        implements HotelEvent {
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+
+    @Override
+    public void evolve(Hotels state, Moment moment) {
+        key.ifPresent(id -> state.keys.add(new MakeDraftOnce(id, draft), moment));
+        Stay stay = draft.stay();
+        Hotel hotel = state.hotels.find(new Hotel.Id(draft.tenant(), stay.hotelId())).orElseThrow();
+        RoomType.Id type = new RoomType.Id(draft.tenant(), stay.hotelId(), stay.roomType());
+        state.put(
+                new Reservation(
+                        id(state, moment),
+                        moment.sequence(),
+                        hotel.number(),
+                        state.roomTypes.find(type).orElseThrow().number(),
+                        stay,
+                        nights,
+                        hotel.profile().cancellation(),
+                        Status.DRAFT,
+                        end(moment),
+                        Reservation.Money.NONE),
+                moment);
+    }
+
+    @Override
+    public Answer answer(Hotels state, Moment moment) {
+        Reservation.Id id = id(state, moment);
+        long total = Reservation.total(nights, draft.stay().rooms());
+        return Answer.created(
+                HotelDocuments.draft(id, total, nights, end(moment), state.money(id), moment));
+    }
+
+    @Override
+    public Command<Hotels> cause(Hotels state) {
+        return key.<Command<Hotels>>map(id -> new MakeDraftOnce(id, draft)).orElse(draft);
+    }
+
+    /** A restored node gives out sequences again, so format 3 mixes the time into the id. */
+    private Reservation.Id id(Hotels state, Moment moment) {
+        long sequence = moment.sequence();
+        long number =
+                state.nights.wasPacking(sequence)
+                        ? Hashes.mix(sequence) ^ moment.timeNanos()
+                        : sequence;
+        return Reservation.Id.of(draft.tenant(), draft.stay().hotelId(), number);
+    }
+
+    private long end(Moment moment) {
+        return moment.timeNanos() + draft.holdSeconds() * NANOS_PER_SECOND;
+    }
+}

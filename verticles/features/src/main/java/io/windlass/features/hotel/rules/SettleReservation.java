@@ -1,0 +1,49 @@
+package io.windlass.features.hotel.rules;
+
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.wallet.orders.TransferOutcome;
+import io.windlass.kernel.channel.Arrival;
+import io.windlass.kernel.channel.ChannelCommand;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+
+/** Receives the wallet's outcome of a payment or a refund. */
+@Message(value = SettleReservation.NUMBER, format = 2)
+record SettleReservation(Arrival arrival, TransferOutcome outcome)
+        implements HotelCommand, ChannelCommand<Hotels> {
+    static final int NUMBER = 0x060A;
+
+    @Override
+    public boolean isFreeing() {
+        return true;
+    }
+
+    @Override
+    public Outcome<Hotels> decideNext(Hotels state, Moment moment) {
+        Reservation now = state.reservations.find(id()).orElseThrow();
+        boolean isRefund = now.status() == Status.CANCELLED;
+        long amount = isRefund ? now.money().refund() : now.total();
+        return Outcome.logged(
+                new ReservationSettled(this, isRefund, amount, now.money().attempts()));
+    }
+
+    /** The subject of an order: the tenant, a space, the reservation id. */
+    static String subject(Reservation.Id id) {
+        return id.tenant() + " " + id.reservationId();
+    }
+
+    /** The reservation of the outcome. */
+    Reservation.Id id() {
+        return id(outcome.subject());
+    }
+
+    /** The reservation of a {@link #subject}. */
+    static Reservation.Id id(String subject) {
+        int blank = subject.indexOf(' ');
+        return new Reservation.Id(
+                Integer.parseInt(subject.substring(0, blank)), subject.substring(blank + 1));
+    }
+}

@@ -1,0 +1,26 @@
+package io.windlass.features.hotel.rules;
+
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
+
+/** A webhook was delivered, or is retried. */
+@Message(value = 0x068C, format = 2)
+record TidingsNoted(NoteTidings cause) implements HotelEvent {
+    @Override
+    public void evolve(Hotels state, Moment moment) {
+        state.tidings.attempted(cause.sequence(), cause.isDone(), moment.timeNanos());
+    }
+
+    @Override
+    public Answer answer(Hotels state, Moment moment) {
+        return Answer.done(out -> {});
+    }
+
+    @Override
+    public Command<Hotels> cause(Hotels state) {
+        return cause;
+    }
+}

@@ -1,0 +1,64 @@
+package io.windlass.features.hotel.state;
+
+import io.windlass.base.wire.Timestamps;
+import io.windlass.features.hotel.state.HotelDocuments.NightRate;
+import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.wallet.orders.AmountType;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import java.util.List;
+import java.util.Optional;
+
+/** A reservation as guests and the front desk read it. */
+public record Booking(
+        Reservation.Id id,
+        @Property("The status.") Status status,
+        Stay stay,
+        @Property(value = "The price.", example = "450.00", type = AmountType.class) String total,
+        @Property(value = "The currency of the price.", example = "USD") String currency,
+        @Property("The price of each night.") List<NightRate> nights,
+        @Property(
+                        value = "The expiry of an unpaid reservation.",
+                        example = "2027-02-01T12:00:00Z",
+                        omitted = true)
+                Optional<String> heldUntil,
+        @Property(value = "The newest transfer.", example = "h1:1k9x-1", omitted = true)
+                Optional<String> transactionId,
+        @Property(value = "The payment at the provider.", example = "h1:1k9x-1", omitted = true)
+                Optional<String> paymentId,
+        @Property(
+                        value = "The refund after a cancellation.",
+                        example = "450.00",
+                        omitted = true,
+                        type = AmountType.class)
+                Optional<String> refund,
+        @Property(value = "The state of that refund.", omitted = true)
+                Optional<Aftermath.RefundStatus> refundStatus,
+        @Property(value = "The state of a charge that the guest's bank has taken.", omitted = true)
+                Optional<Aftermath.ChargeStatus> chargeStatus)
+        implements RecordDocument {
+    public static Booking of(Reservation one, Hotels state) {
+        Denomination money = state.money(one.id());
+        Aftermath aftermath = state.aftermath(one.id());
+        boolean isDraft = one.status() == Status.DRAFT;
+        boolean isTransfer = one.money().attempts() > 0 && !one.isOnline();
+        boolean isCancelled = one.status() == Status.CANCELLED;
+        return new Booking(
+                one.id(),
+                one.status(),
+                one.stay(),
+                money.format(one.total()),
+                money.code(),
+                HotelDocuments.rates(one.nights(), money),
+                isDraft ? Optional.of(Timestamps.format(one.heldUntilNanos())) : Optional.empty(),
+                isTransfer ? Optional.of(one.transactionId()) : Optional.empty(),
+                one.isOnline()
+                        ? Optional.of(one.id().transaction(one.money().online().attempt()))
+                        : Optional.empty(),
+                isCancelled ? Optional.of(money.format(one.money().refund())) : Optional.empty(),
+                aftermath.refundOf(one),
+                Optional.of(aftermath.charge())
+                        .filter(charge -> charge != Aftermath.ChargeStatus.PAID));
+    }
+}

@@ -1,0 +1,46 @@
+package io.windlass.features.hotel.state;
+
+import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.effect.Retry;
+
+/** Reasons to refuse, in order of precedence. */
+public enum HotelRejection implements Rejection {
+    /** The hotel id is unknown. */
+    HOTEL_NOT_FOUND(1_600, 404, Retry.NEVER, "There is no such hotel"),
+    /** The room type is unknown. */
+    ROOM_TYPE_NOT_FOUND(1_601, 404, Retry.NEVER, "The hotel has no such room type"),
+    /** The id is unknown, or its draft expired over a day ago. */
+    RESERVATION_NOT_FOUND(1_602, 404, Retry.NEVER, "There is no such reservation"),
+    /** A hotel's currency cannot change. */
+    HOTEL_EXISTS_DIFFERENT(
+            1_603, 409, Retry.NEVER, "The currency does not match that of the hotel"),
+    /** The hotel has the maximum number of room types. */
+    ROOM_TYPES_EXHAUSTED(1_604, 409, Retry.NEVER, "A hotel has at most 200 room types"),
+    /** The key was used for another draft. */
+    IDEMPOTENCY_MISMATCH(
+            1_605, 422, Retry.NEW_ID, "The Idempotency-Key was used for a different request"),
+    /** A restriction forbids the stay. */
+    RESTRICTED(1_606, 422, Retry.NEVER, "The hotel does not sell this stay"),
+    /** Too few rooms are left. */
+    SOLD_OUT(1_607, 422, Retry.LATER, "A night is sold out"),
+    /** The hold has ended. */
+    DRAFT_EXPIRED(1_608, 422, Retry.NEVER, "The draft reservation has expired: create a new one"),
+    /** The reservation was cancelled. */
+    ALREADY_CANCELLED(1_609, 422, Retry.NEVER, "The reservation was cancelled"),
+    /** The money has not arrived yet. */
+    PAYMENT_PENDING(1_610, 409, Retry.LATER, "The payment is in progress: try again"),
+    /** The provider takes no refund of a disputed charge. */
+    CHARGE_DISPUTED(
+            1_611, 409, Retry.LATER, "The charge is disputed: cancel when the dispute has ended");
+
+    private final Terms terms;
+
+    HotelRejection(int number, int status, Retry retry, String title) {
+        this.terms = new Terms(number, status, retry, title);
+    }
+
+    @Override
+    public Terms terms() {
+        return terms;
+    }
+}

@@ -1,0 +1,171 @@
+package io.windlass.features.hotel.state;
+
+import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.channel.ChannelState;
+import io.windlass.kernel.channel.ChannelTables;
+import io.windlass.kernel.channel.Channels;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.ArchiveState;
+import io.windlass.kernel.record.ArchiveTables;
+import io.windlass.kernel.record.DecidedIds;
+import io.windlass.kernel.record.RecordArchive;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.DecidedId;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.TableSource;
+import io.windlass.kernel.webhook.WebhookOutbox;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The hotels of one partition. */
+public final class Hotels implements ChannelState, ArchiveState {
+    /** The upper byte of the message numbers. */
+    static final int SYSTEM = 6;
+
+    public static final ChannelTables CHANNELS = new ChannelTables("hotel", SYSTEM, 2);
+    public static final ArchiveTables ARCHIVE = new ArchiveTables("hotel", SYSTEM);
+
+    private static final RowType<DecidedId> KEYS = DecidedId.rows("reservation-keys");
+
+    public static final List<RowType<?>> TABLES =
+            Stream.<List<? extends RowType<?>>>of(
+                            List.of(
+                                    Hotel.ROWS,
+                                    RoomType.ROWS,
+                                    Night.ROWS,
+                                    Reservation.ROWS,
+                                    Tidings.ROWS,
+                                    KEYS),
+                            CHANNELS.all(),
+                            ARCHIVE.all(),
+                            Nights.TABLES,
+                            List.of(Aftermath.ROWS))
+                    .<RowType<?>>flatMap(List::stream)
+                    .toList();
+
+    /** The time for which an expired draft is kept. */
+    public static final long KNOWN_NANOS = 86_400_000_000_000L;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    public final Records<Hotel.Id, Hotel> hotels;
+    public final Records<RoomType.Id, RoomType> roomTypes;
+    public final Nights nights;
+    public final Records<Reservation.Id, Reservation> reservations;
+
+    /** The types of room by the number of their hotel. */
+    public final SortedRecords<RoomType> byHotel;
+
+    /** Drafts by the time of their expiry or removal. */
+    public final SortedRecords<Reservation> byEnd;
+
+    public final WebhookOutbox<Long, Tidings> tidings;
+    public final Arrivals stays;
+    public final Records<Reservation.Id, Aftermath> aftermaths;
+    public final RefusedRefunds refused = new RefusedRefunds();
+    public final DecidedIds keys;
+    private final RecordArchive archive;
+    private final Channels channels;
+    private final PaymentSettings settings;
+
+    /** The state; about {@code kept} ended stays remain in memory. */
+    public Hotels(TableSource tables, PaymentSettings settings, int kept) {
+        this.archive = ARCHIVE.in(tables);
+        TableSource source = archive.tables();
+        this.settings = settings;
+        this.hotels = Hotel.ROWS.in(source);
+        this.roomTypes = RoomType.ROWS.in(source);
+        this.nights = new Nights(source);
+        this.reservations = Reservation.ROWS.in(source);
+        this.byHotel = roomTypes.sortedBy(RoomType::hotel);
+        this.byEnd = reservations.sortedBy(Hotels::end);
+        this.tidings = new WebhookOutbox<>(Tidings.ROWS.in(source));
+        this.stays = new Arrivals(reservations, archive);
+        reservations.follow(stays);
+        reservations.follow(refused);
+        this.keys = new DecidedIds(source, KEYS);
+        this.channels = CHANNELS.in(source);
+        this.aftermaths = Aftermath.ROWS.in(source);
+        // The order is a disk format.
+        archive.add(reservations, kept, Hotels::hasEnded).with(aftermaths);
+        archive.add(
+                nights.blocks, 0, (block, now) -> Stay.isPast(block.id().end().minusDays(1), now));
+    }
+
+    @Override
+    public RecordArchive archive() {
+        return archive;
+    }
+
+    @Override
+    public Channels channels() {
+        return channels;
+    }
+
+    public Offer offer(Hotel hotel, RoomType type, LocalDate date) {
+        return new Offer(hotel, type, nights.between(type.number(), date, date.plusDays(1)).get(0));
+    }
+
+    /** The currency of a reservation's hotel, which never changes. */
+    public Denomination money(Reservation.Id id) {
+        return hotels.find(id.hotelId()).orElseThrow().money();
+    }
+
+    /** Stores a reservation, updates the taken rooms, and queues a webhook for its new status. */
+    public void put(Reservation reservation, Moment moment) {
+        Status before =
+                reservations.find(reservation.id()).map(Reservation::status).orElse(Status.EXPIRED);
+        boolean holds = reservation.status().holdsRooms();
+        if (holds != before.holdsRooms()) {
+            int rooms = holds ? reservation.stay().rooms() : -reservation.stay().rooms();
+            Stay stay = reservation.stay();
+            nights.change(
+                    reservation.roomType(),
+                    stay.checkIn(),
+                    stay.checkOut(),
+                    night -> night.plus(rooms));
+        }
+        reservations.put(reservation);
+        if (before != reservation.status()) {
+            Tidings.of(reservation, moment).ifPresent(tidings::put);
+        }
+    }
+
+    public Aftermath aftermath(Reservation.Id id) {
+        return aftermaths.find(id).orElse(Aftermath.none(id));
+    }
+
+    /** Queues a webhook. An event queues at most one. */
+    public void announce(Reservation.Id id, String event, Moment moment) {
+        tidings.put(new Tidings(moment.sequence(), id, event, Retry.now(moment.timeNanos())));
+    }
+
+    /** The address where the guest pays. */
+    public String page(Reservation.Online online) {
+        return settings.page(online.token(), online.isStripe());
+    }
+
+    /** Whether a stay is over or cancelled, and no refund is under way or refused. */
+    private static boolean hasEnded(Reservation one, long nowNanos) {
+        return switch (one.status()) {
+            case PAID -> Stay.isPast(one.stay().checkOut(), nowNanos);
+            case CANCELLED ->
+                    one.money().giving() == Reservation.Giving.NOTHING
+                            || one.money().giving() == Reservation.Giving.DONE;
+            default -> false;
+        };
+    }
+
+    private static long end(Reservation reservation) {
+        return switch (reservation.status()) {
+            case DRAFT -> reservation.heldUntilNanos();
+            case EXPIRED -> reservation.heldUntilNanos() + KNOWN_NANOS;
+            default -> NEVER;
+        };
+    }
+}

@@ -1,0 +1,245 @@
+package io.windlass.features.hotel.state;
+
+import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Id128;
+import io.windlass.features.hotel.state.Hotel.RefundStep;
+import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.kernel.record.PartitionKey;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.Tenant;
+import java.time.LocalDate;
+import java.util.List;
+
+/**
+ * A reservation.
+ *
+ * @param number the sequence of the event that drafted it
+ * @param hotel the number of its hotel
+ * @param roomType the number of its type of room
+ * @param nights the price of a room in each night
+ * @param cancellation the refund steps at the time of the draft
+ * @param heldUntilNanos when a draft ends
+ * @param money its payment and refund
+ */
+public record Reservation(
+        Id id,
+        long number,
+        int hotel,
+        int roomType,
+        Stay stay,
+        List<Price> nights,
+        List<RefundStep> cancellation,
+        Status status,
+        long heldUntilNanos,
+        Money money) {
+    static final RecordTable<Id, Reservation> ROWS =
+            RecordTable.of("reservations", Id.class, Reservation.class);
+
+    /** Names a reservation; the text begins with the id of the hotel, whose partition it is in. */
+    public record Id(
+            @Tenant int tenant,
+            @PartitionKey @Property(value = "The id that the server assigned.", example = "h1:1k9x")
+                    String reservationId) {
+        public static Id of(int tenant, String hotelId, long number) {
+            String unique = Long.toUnsignedString(Hashes.mix(number), Character.MAX_RADIX);
+            return new Id(tenant, hotelId + ":" + unique);
+        }
+
+        /** The id of the transfer that is ordered at an attempt, counted from 1. */
+        public String transaction(int attempt) {
+            return reservationId + "-" + attempt;
+        }
+
+        public Hotel.Id hotelId() {
+            return new Hotel.Id(tenant, reservationId.substring(0, reservationId.indexOf(':')));
+        }
+
+        public Id128 hash() {
+            return Hashes.ofTenantText(tenant, reservationId);
+        }
+    }
+
+    /** The price of a room in a night, minor units. */
+    public record Price(LocalDate date, long rate) {}
+
+    /**
+     * The payment of a reservation and its refund.
+     *
+     * @param accountId the guest's account; empty before the payment
+     * @param partition the partition of that account, or of payments
+     * @param attempts the number of ordered transfers
+     * @param refund the refund in minor units
+     * @param paid the sequence of the event that has paid it, or ordered that; 0 before
+     * @param cancelled the sequence of the event that has cancelled it; 0 before
+     * @param giving the status of the refund
+     * @param online the card payment, if any
+     */
+    public record Money(
+            String accountId,
+            int partition,
+            int attempts,
+            long refund,
+            long paid,
+            long cancelled,
+            Giving giving,
+            Online online) {
+        public static final Money NONE = new Money("", 0, 0, 0, 0, 0, Giving.NOTHING, Online.NONE);
+
+        /** The state after a transfer from the guest was ordered. */
+        public Money paying(String account, int place, long sequence) {
+            return new Money(
+                    account, place, attempts + 1, 0, sequence, 0, Giving.NOTHING, Online.NONE);
+        }
+
+        /** The state after a card payment was ordered in partition {@code place}. */
+        public Money paying(Online page, int place, long sequence) {
+            return new Money("", place, page.attempt, 0, sequence, 0, Giving.NOTHING, page);
+        }
+
+        /** The state after the payment succeeded. */
+        public Money paidAt(long sequence) {
+            return new Money(
+                    accountId, partition, attempts, 0, sequence, 0, Giving.NOTHING, online);
+        }
+
+        /** The state after a cancellation that refunds {@code amount}. */
+        public Money cancelledAt(long sequence, long amount) {
+            return new Money(
+                    accountId,
+                    partition,
+                    amount == 0 ? attempts : attempts + 1,
+                    amount,
+                    paid,
+                    sequence,
+                    amount == 0 ? Giving.NOTHING : Giving.OPEN,
+                    online);
+        }
+
+        public Money given(Giving outcome) {
+            return given(outcome, refund);
+        }
+
+        public Money given(Giving outcome, long amount) {
+            return new Money(
+                    accountId, partition, attempts, amount, paid, cancelled, outcome, online);
+        }
+
+        /** The state after the checkout page opened. */
+        public Money opened() {
+            Online open = new Online(online.attempt, online.token, online.isStripe, true);
+            return new Money(accountId, partition, attempts, refund, paid, cancelled, giving, open);
+        }
+    }
+
+    /**
+     * A payment at a provider.
+     *
+     * @param attempt the number of the payment attempt, from 1; 0 for none
+     * @param token names the guest's page
+     * @param isStripe whether the provider is Stripe
+     * @param isOpen whether the checkout page is open
+     */
+    public record Online(int attempt, String token, boolean isStripe, boolean isOpen) {
+        public static final Online NONE = new Online(0, "", false, false);
+    }
+
+    /** The state of a refund. */
+    public enum Giving implements StoredCode {
+        /** No refund is due. */
+        NOTHING(0),
+        /** The refund was ordered. */
+        OPEN(1),
+        /** The refund was made. */
+        DONE(2),
+        /** The wallet or the provider refused the refund; the next cancellation retries it. */
+        REFUSED(3);
+
+        private final int code;
+
+        Giving(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+    }
+
+    /** The state of a reservation. */
+    public enum Status implements StoredCode {
+        /** The rooms are held until the draft expires. */
+        DRAFT(1),
+        /** The payment is in progress. */
+        PENDING(2),
+        /** The payment succeeded. */
+        PAID(3),
+        /** The reservation was cancelled. */
+        CANCELLED(4),
+        /** The draft was not paid in time. */
+        EXPIRED(5);
+
+        private final int code;
+
+        Status(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+
+        @Override
+        public String word() {
+            return name();
+        }
+
+        public boolean holdsRooms() {
+            return this == DRAFT || this == PENDING || this == PAID;
+        }
+    }
+
+    public long total() {
+        return total(nights, stay.rooms());
+    }
+
+    public static long total(List<Price> nights, int rooms) {
+        return nights.stream().mapToLong(Price::rate).sum() * rooms;
+    }
+
+    public TransferOrder.Party account() {
+        return new TransferOrder.Party(money.accountId, money.partition);
+    }
+
+    /** Whether the latest payment is by card. */
+    public boolean isOnline() {
+        return money.online.attempt != 0;
+    }
+
+    /** Whether the checkout page is open. */
+    public boolean hasPage() {
+        return status == Status.PENDING && money.online.isOpen;
+    }
+
+    /** The id of the transfer that was ordered last. */
+    public String transactionId() {
+        return id.transaction(money.attempts);
+    }
+
+    public Reservation with(Status other, Money transfer) {
+        return new Reservation(
+                id,
+                number,
+                hotel,
+                roomType,
+                stay,
+                nights,
+                cancellation,
+                other,
+                heldUntilNanos,
+                transfer);
+    }
+}

@@ -1,0 +1,65 @@
+package io.windlass.features.hotel.state;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.effect.Announcement;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.webhook.WebhookOutbox;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/**
+ * An undelivered webhook about a reservation.
+ *
+ * @param sequence the sequence of the event that caused it
+ * @param event the event name
+ */
+public record Tidings(long sequence, Reservation.Id reservation, String event, Retry retry)
+        implements WebhookOutbox.Pending<Tidings> {
+    static final RecordTable<Long, Tidings> ROWS =
+            RecordTable.of("reservation-tidings", Long.class, Tidings.class);
+
+    /** The webhook for a reservation that was just paid or cancelled. */
+    public static Optional<Tidings> of(Reservation now, Moment moment) {
+        return now.status() == Status.PAID || now.status() == Status.CANCELLED
+                ? Optional.of(
+                        new Tidings(
+                                moment.sequence(),
+                                now.id(),
+                                now.status() == Status.PAID
+                                        ? HotelWebhooks.PAID
+                                        : HotelWebhooks.CANCELLED,
+                                Retry.now(moment.timeNanos())))
+                : Optional.empty();
+    }
+
+    /** The webhook, with the reservation as it is committed. */
+    public Announcement announcement(Hotels committed) {
+        return new Announcement(reservation.tenant(), messageId(), event, booking(committed));
+    }
+
+    private Document booking(Hotels committed) {
+        return Booking.of(committed.reservations.find(reservation).orElseThrow(), committed);
+    }
+
+    /** Hashes the reservation id, which may be too long for a message id. */
+    private String messageId() {
+        boolean happensOnce =
+                event.equals(HotelWebhooks.PAID) || event.equals(HotelWebhooks.CANCELLED);
+        HexFormat hex = HexFormat.of();
+        Id128 hash = reservation.hash();
+        return hex.toHexDigits(hash.high())
+                + hex.toHexDigits(hash.low())
+                + "-"
+                + event
+                + (happensOnce ? "" : "-" + sequence);
+    }
+
+    @Override
+    public Tidings with(Retry next) {
+        return new Tidings(sequence, reservation, event, next);
+    }
+}
