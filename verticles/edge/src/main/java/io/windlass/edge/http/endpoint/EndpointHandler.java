@@ -12,6 +12,7 @@ import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.partition.Service;
@@ -28,6 +29,7 @@ import java.util.Optional;
  * @param heavy parses large bodies off the event loop
  * @param replies the memory for large answers
  * @param rows the shape of the result, if it is a paginated list
+ * @param isTagged whether a success has an {@code ETag}
  */
 public record EndpointHandler<S>(
         EndpointCall<S> call,
@@ -36,7 +38,8 @@ public record EndpointHandler<S>(
         BodyLimit body,
         HeavyWork heavy,
         MemoryPool replies,
-        Optional<ListedRows.Shape> rows)
+        Optional<ListedRows.Shape> rows,
+        boolean isTagged)
         implements HttpHandler {
 
     public static <S> EndpointHandler<S> of(
@@ -53,7 +56,8 @@ public record EndpointHandler<S>(
                 new BodyLimit(max, shared.bodies(feature)),
                 heavy,
                 shared.replies(feature),
-                ListedRows.Shape.of(endpoint));
+                ListedRows.Shape.of(endpoint),
+                Preconditions.isTagged(endpoint, feature.endpoints()));
     }
 
     @Override

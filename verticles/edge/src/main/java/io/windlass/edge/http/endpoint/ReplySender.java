@@ -54,6 +54,13 @@ record ReplySender(EndpointHandler<?> handler, HttpServerResponse response, long
         return written;
     }
 
+    void sendEmpty(int status) {
+        if (!response.ended()) {
+            var unused = response.setStatusCode(status).end();
+        }
+        answered(status);
+    }
+
     void send(Problem problem) {
         answered(Responder.send(response, problem));
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Result;
@@ -88,6 +89,10 @@ record Operation(
                             + endpoint.id().get().name()
                             + "; if both are sent, they must match.";
             header(operation, "Idempotency-Key", same).put("type", "string");
+        }
+        if (endpoint.fields().contains(Preconditions.IF_MATCH)) {
+            String tags = "Alternative to if_match: the ETag that the document must still have.";
+            header(operation, "If-Match", tags).put("type", "string");
         }
         if (Freshness.fields(endpoint).contains(Freshness.SEEN)) {
             String seen =
@@ -251,6 +256,9 @@ record Operation(
     }
 
     private boolean canHave(int status) {
+        if (status == Preconditions.Refusal.PRECONDITION_FAILED.status()) {
+            return endpoint.fields().contains(Preconditions.IF_MATCH);
+        }
         boolean hasBody = endpoint.method().hasBody();
         if (ALWAYS.contains(status) || (hasBody && OF_BODIES.contains(status))) {
             return true;

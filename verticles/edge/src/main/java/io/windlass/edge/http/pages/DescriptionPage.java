@@ -7,6 +7,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.http.handler.DescribedHandler;
+import io.windlass.edge.http.handler.EntityTags;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;

@@ -1,4 +1,4 @@
-package io.windlass.edge.http.pages;
+package io.windlass.edge.http.handler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

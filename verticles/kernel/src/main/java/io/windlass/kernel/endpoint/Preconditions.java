@@ -1,0 +1,127 @@
+package io.windlass.kernel.endpoint;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.effect.JsonText;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.MessageType;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Conditional writes for one feature (RFC 9110, 13.1.1). An entity tag is a hash of the document
+ * that a GET answers with, so nothing is stored for it. The partition compares it in the decision
+ * that makes the write.
+ *
+ * <p>A feature lists {@link #command} and {@link Refusal}, passes its endpoints through {@link
+ * #guard}, and lets their commands implement {@link Edit}. The edge then sends {@code ETag} for GET
+ * and PUT at the paths of these endpoints.
+ *
+ * @param feature the name of the feature
+ * @param number the message number of its conditional commands
+ */
+public record Preconditions(String feature, int number) {
+    /** The field that the header {@code If-Match} fills. */
+    public static final Field<String> IF_MATCH =
+            Field.optionalQuery(
+                    "if_match",
+                    FieldTypes.text("^[ -~]{1,1024}$", 1_024, FieldType.INVALID_FIELD),
+                    "*");
+
+    private static final int FORMAT = 3;
+
+    /** The refusal of a write whose precondition is false. */
+    public enum Refusal implements Rejection {
+        /** The document is missing, or has another tag. */
+        PRECONDITION_FAILED;
+
+        private static final Terms TERMS =
+                new Terms(412, 412, Retry.NEVER, "The document has changed: read it again");
+
+        @Override
+        public Terms terms() {
+            return TERMS;
+        }
+    }
+
+    /** The strong entity tag of a document, with its quotes. */
+    public static String tag(Document document) {
+        Id128 hash = Hashes.sha256Of128(JsonText.of(document).getBytes(StandardCharsets.UTF_8));
+        HexFormat hex = HexFormat.of();
+        return '"' + hex.toHexDigits(hash.high()) + hex.toHexDigits(hash.low()) + '"';
+    }
+
+    /** Whether a list of tags has {@code tag} or {@code *}. Tags contain no commas. */
+    public static boolean names(String tags, String tag) {
+        return Stream.of(tags.split(",", -1))
+                .map(String::strip)
+                .anyMatch(named -> named.equals(tag) || named.equals("*"));
+    }
+
+    /** Whether the answers of {@code endpoint} are documents that one of {@code all} guards. */
+    public static boolean isTagged(Endpoint<?> endpoint, List<? extends Endpoint<?>> all) {
+        return (endpoint.method() == Endpoint.Method.GET
+                        || endpoint.method() == Endpoint.Method.PUT)
+                && all.stream()
+                        .anyMatch(
+                                one ->
+                                        one.path().equals(endpoint.path())
+                                                && one.fields().contains(IF_MATCH));
+    }
+
+    /** The type of the commands that carry a precondition and one of {@code commands}. */
+    public <S> MessageType<Command<S>> command(List<MessageType<Command<S>>> commands) {
+        return new MessageType<>(
+                number,
+                1,
+                FORMAT,
+                "Conditional " + feature,
+                source -> ConditionalCommand.read(number, commands, source));
+    }
+
+    /** A copy of an endpoint that obeys {@link #IF_MATCH}. It must submit an {@link Edit}. */
+    public <S> Endpoint<S> guard(Endpoint<S> endpoint) {
+        Verb.Submit<S> submit = (Verb.Submit<S>) endpoint.verb();
+        Verb.Reader<Verb.Intent<S>> reader =
+                request ->
+                        submit.reader()
+                                .read(request)
+                                .then(
+                                        intent ->
+                                                Read.good(
+                                                        request.find(IF_MATCH)
+                                                                .map(tags -> guard(intent, tags))
+                                                                .orElse(intent)));
+        return new Endpoint<>(
+                endpoint.number(),
+                endpoint.method(),
+                endpoint.path(),
+                endpoint.access(),
+                endpoint.summary(),
+                Stream.concat(endpoint.fields().stream(), Stream.of(IF_MATCH)).toList(),
+                endpoint.id(),
+                new Verb.Submit<>(submit.result(), submit.successes(), reader),
+                endpoint.bodyBytes());
+    }
+
+    private <S> Verb.Intent<S> guard(Verb.Intent<S> intent, String tags) {
+        Invariant.hold(intent.spread().isEmpty(), "a plan has no precondition");
+        return new Verb.Intent<>(
+                intent.route(),
+                guard(intent.command(), tags),
+                intent.across().map(across -> places -> guard(across.apply(places), tags)));
+    }
+
+    private <S> Command<S> guard(Command<S> command, String tags) {
+        return new ConditionalCommand<>(number, tags, (Edit<S>) command);
+    }
+}
