@@ -29,13 +29,15 @@ class FeatureContractTest {
     /** The same instances for all questions about coverage, which then share their runs. */
     private static final List<Feature<?>> FEATURES = Features.all();
 
+    /** {@code HotelContractTest} has runs of chosen endpoints, which reach further. */
+    private static final List<Feature<?>> COVERED =
+            FEATURES.stream().filter(one -> !one.name().equals("hotel")).toList();
+
     /** Messages that only other features cause; the tests of those features meet them. */
     private static final Set<String> ORDERED =
             Set.of(
                     "TransferOrdered",
                     "AccountOrdered",
-                    "ReservationSettled",
-                    "Confirmed hotel",
                     "TransferSettled",
                     "PostedAgain",
                     "NoticeTaken",
@@ -45,6 +47,8 @@ class FeatureContractTest {
                     "RefundNoted",
                     "PaymentOrdered",
                     "PaymentEnded",
+                    "PaymentWithdrawn",
+                    "PaymentReleased",
                     "RefundAskedAgain",
                     "PayoutEnded",
                     "ChargeReported",
@@ -56,9 +60,6 @@ class FeatureContractTest {
                     "PayoutNoted",
                     "TransferRequested",
                     "TransferResumed",
-                    "OnlineSettled",
-                    "LaterSettled",
-                    "RefusedRefundNoted",
                     "BooksOpened",
                     "PayoutStopped",
                     "ReportsNoted",
@@ -142,6 +143,7 @@ class FeatureContractTest {
     @TestFactory
     Stream<DynamicTest> runsMeetEveryKindOfEvent() {
         return forEach(
+                COVERED,
                 feature -> {
                     Set<String> missing =
                             FeatureContract.eventsNotMet(
@@ -179,6 +181,7 @@ class FeatureContractTest {
     @TestFactory
     Stream<DynamicTest> runsMeetEveryKindOfAnswer() {
         return forEach(
+                COVERED,
                 feature -> {
                     Set<String> missing =
                             FeatureContract.answersNotMet(
@@ -194,7 +197,6 @@ class FeatureContractTest {
     private static boolean isMetElsewhere(String answer) {
         return answer.endsWith("stripes")
                 || answer.matches(".*/(payments|payouts|refunds|disputes|sellers|orders|psp)\\b.*")
-                || answer.matches(".*(refund_status|charge_status|reservations/stuck.*)")
                 || answer.contains("/holds/{hold_id}/capture")
                 || answer.endsWith("/reverse PENDING");
     }
@@ -229,7 +231,12 @@ class FeatureContractTest {
     }
 
     private static Stream<DynamicTest> forEach(Consumer<Feature<?>> check) {
-        return FEATURES.stream()
+        return forEach(FEATURES, check);
+    }
+
+    private static Stream<DynamicTest> forEach(
+            List<Feature<?>> features, Consumer<Feature<?>> check) {
+        return features.stream()
                 .map(
                         feature ->
                                 DynamicTest.dynamicTest(

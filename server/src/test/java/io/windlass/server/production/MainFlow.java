@@ -104,6 +104,54 @@ public enum MainFlow {
             read(http, "/v1/accounts/" + id + "-guest").has("/posted", "40.00");
         }
     },
+    /** A hotel with a tax is renamed, and its guest stays longer. */
+    HOTEL_CHANGE(3) {
+        @Override
+        public void run(Client http, String id) {
+            String hotel = "/v1/hotels/" + id + "-inn";
+            ok(put(http, hotel, "{'name':'Inn','currency':'USD'}"));
+            ok(put(http, hotel + "?if_match=*", "{'name':'Old Inn','currency':'USD'}"));
+            ok(put(http, hotel + "/room-types/a", "{'name':'A','rooms':5,'guests':2,'rate':'20'}"));
+            ok(put(http, hotel + "/taxes", "{'taxes':[{'name':'VAT','percent':10}]}"));
+            fund(http, id + "-bo", "100.00");
+            String draft =
+                    "{'hotel_id':'%s-inn','room_type':'a','check_in':'%s','check_out':'%s',"
+                            + "'guest':{'name':'Bo','email':'%1$s@a.org'},'idempotency_key':'%1$s-inn'}";
+            String stay =
+                    ok(post(
+                                    http,
+                                    "/v1/reservations/draft",
+                                    draft,
+                                    id,
+                                    ARRIVAL,
+                                    ARRIVAL.plusDays(1)))
+                            .at("/reservation_id");
+            ok(
+                    post(
+                            http,
+                            "/v1/reservations",
+                            "{'reservation_id':'%s','account_id':'%s-bo'}",
+                            stay,
+                            id));
+            String change = "{'change_id':'%s','check_out':'%s','account_id':'%1$s-bo'}";
+            ok(post(http, "/v1/reservations/" + stay + "/change", change, id, ARRIVAL.plusDays(3)));
+        }
+
+        @Override
+        public void verify(Client http, String id) {
+            read(http, "/v1/hotels?prefix=" + id + "-inn").has("/hotels/0/name", "Old Inn");
+            read(http, "/v1/reservations?email=" + id + "@a.org")
+                    .has("/reservations/0/total", "66.00")
+                    .has("/reservations/1/total", "");
+            read(http, "/v1/accounts/" + id + "-bo").has("/posted", "34.00");
+            String hotel = "/v1/hotels/" + id + "-inn";
+            String tag =
+                    URLEncoder.encode(read(http, hotel).header("ETag"), StandardCharsets.UTF_8);
+            String same = "{'name':'Old Inn','currency':'USD'}";
+            ok(put(http, hotel + "?if_match=" + tag, same));
+            put(http, hotel + "?if_match=other", same).expect(412);
+        }
+    },
     LEADERBOARD(1) {
         @Override
         public void run(Client http, String id) {

@@ -11,6 +11,7 @@ import io.windlass.server.simulation.harness.Drawn;
 import io.windlass.server.simulation.harness.Stage;
 import io.windlass.server.simulation.harness.Violation;
 import io.windlass.server.simulation.payment.BookingNode;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +35,11 @@ public final class HotelSimulation {
     private final Feature<?> hotel;
     private final Feature<?> wallet;
     private final Stage booking;
-    private final Map<String, Booked> booked = new TreeMap<>();
-    private final List<String> names = new ArrayList<>();
 
-    /** A reservation as its guest knows it. */
-    private record Booked(String guest, int night) {}
+    /** The guest of each reservation. */
+    private final Map<String, String> booked = new TreeMap<>();
+
+    private final List<String> names = new ArrayList<>();
 
     /** A hotel on a stage whose partitions have {@code features}, the wallet first. */
     public HotelSimulation(Chance chance, Drawn drawn, List<Feature<?>> features, Stage stage) {
@@ -120,7 +121,7 @@ public final class HotelSimulation {
                 a -> {});
     }
 
-    /** A guest repeatedly drafts a night, mostly pays it, and sometimes cancels it. */
+    /** A guest repeatedly drafts a night, mostly pays it, and may change and cancel it. */
     private void stay(String guest, int left) {
         if (left == 0) {
             return;
@@ -141,20 +142,37 @@ public final class HotelSimulation {
                         return;
                     }
                     String id = (String) Members.of(accepted.document()).get("reservation_id");
-                    booked.put(id, new Booked(guest, night));
+                    booked.put(id, guest);
                     Map<String, Object> payment = Map.of("reservation_id", id, "account_id", guest);
                     call(
                             hotel,
                             "POST /v1/reservations",
                             payment,
-                            paid -> {
-                                if (chance.percent(50)) {
-                                    cancel(id, () -> stay(guest, left - 1));
-                                } else {
-                                    stay(guest, left - 1);
-                                }
-                            });
+                            paid -> change(id, chance.between(0, 3), () -> stay(guest, left - 1)));
                 });
+    }
+
+    private void change(String id, int left, Runnable then) {
+        if (left == 0) {
+            if (chance.percent(50)) {
+                cancel(id, then);
+            } else {
+                then.run();
+            }
+            return;
+        }
+        int first = chance.between(1, NIGHTS);
+        Map<String, Object> change =
+                new TreeMap<>(Map.of("reservation_id", id, "account_id", booked.get(id)));
+        change.put("change_id", id + "/" + left);
+        change.put("check_in", "2100-01-0" + first);
+        change.put("check_out", "2100-01-0" + (1 + chance.between(first, NIGHTS)));
+        change.put("rooms", (long) chance.between(1, 2));
+        call(
+                hotel,
+                "POST /v1/reservations/{reservation_id}/change",
+                change,
+                a -> change(id, left - 1, then));
     }
 
     private void cancel(String id, Runnable then) {
@@ -203,15 +221,23 @@ public final class HotelSimulation {
             booking.awaitCalls("a balance is not told");
         }
 
-        private void count(Booked one, Answer answer) {
-            String status =
+        private void count(String guest, Answer answer) {
+            Map<String, Object> told =
                     answer instanceof Answer.Accepted accepted
-                            ? (String) Members.of(accepted.document()).get("status")
-                            : "EXPIRED";
-            Violation.unless(!status.equals("PENDING"), () -> "liveness: a payment has no end");
-            if (status.equals("PAID")) {
-                taken.merge(one.night(), 1, Integer::sum);
-                spent.merge(one.guest(), RATE, Integer::sum);
+                            ? Members.of(accepted.document())
+                            : Map.of("status", "EXPIRED");
+            Violation.unless(
+                    !told.get("status").equals("PENDING") && !told.containsKey("pending_change"),
+                    () -> "liveness: a payment has no end");
+            if (told.get("status").equals("PAID")) {
+                int rooms = ((Number) told.get("rooms")).intValue();
+                LocalDate first = LocalDate.parse((String) told.get("check_in"));
+                for (LocalDate night :
+                        first.datesUntil(LocalDate.parse((String) told.get("check_out")))
+                                .toList()) {
+                    taken.merge(night.getDayOfMonth(), rooms, Integer::sum);
+                    spent.merge(guest, RATE * rooms, Integer::sum);
+                }
             }
         }
 

@@ -75,14 +75,26 @@ class BookingMutantsTest {
                 bug(
                         "money is kept after a cancellation",
                         "hotel/rules/CancelReservation",
-                        "now.status() == Status.PAID ? refund(now, moment) : 0",
+                        "now.status().isPaid() ? refund(state.total(now), moment) : 0",
                         "0",
                         "money"),
                 bug(
                         "rooms of a payment on its way are given to others",
                         "hotel/state/Reservation",
-                        "return this == DRAFT || this == PENDING || this == PAID;",
-                        "return this == DRAFT || this == PAID;",
+                        "return this == DRAFT || this == PENDING ||",
+                        "return this == DRAFT ||",
+                        "sold twice"),
+                bug(
+                        "the difference of a shorter stay is kept",
+                        "hotel/rules/Cashier",
+                        "refund(amount, Kind.REFUND);",
+                        "",
+                        "money"),
+                bug(
+                        "a change holds no rooms while it is paid",
+                        "hotel/rules/Cashier",
+                        "night -> sign * Math.max(",
+                        "night -> 0 * Math.max(",
                         "sold twice"),
                 bug(
                         "an outcome is not noted, and comes again",

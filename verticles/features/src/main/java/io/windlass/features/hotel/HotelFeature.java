@@ -1,8 +1,10 @@
 package io.windlass.features.hotel;
 
+import io.windlass.features.hotel.api.CatalogueEndpoints;
 import io.windlass.features.hotel.api.HotelEndpoints;
 import io.windlass.features.hotel.api.HotelGlossary;
 import io.windlass.features.hotel.api.ReservationEndpoints;
+import io.windlass.features.hotel.api.StayEndpoints;
 import io.windlass.features.hotel.rules.AftermathCommand;
 import io.windlass.features.hotel.rules.CancelReservation;
 import io.windlass.features.hotel.rules.EndDraft;
@@ -10,6 +12,7 @@ import io.windlass.features.hotel.rules.HotelCommand;
 import io.windlass.features.hotel.rules.HotelEvent;
 import io.windlass.features.hotel.rules.NoteTidings;
 import io.windlass.features.hotel.rules.PackNights;
+import io.windlass.features.hotel.rules.StayCommand;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.HotelWebhooks;
 import io.windlass.features.hotel.state.Hotels;
@@ -21,6 +24,7 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.field.Glossary;
@@ -41,12 +45,16 @@ import java.util.stream.Stream;
 /** Hotels and their reservations. */
 public final class HotelFeature implements ChannelFeature<Hotels> {
     private static final int DUE_MAX = 1_000;
+    private static final List<MessageType<Command<Hotels>>> OWN =
+            MessageTypes.<Command<Hotels>>of(HotelCommand.class);
 
     private static final List<MessageType<Command<Hotels>>> COMMANDS =
             Stream.concat(
-                            MessageTypes.<Command<Hotels>>of(HotelCommand.class).stream(),
+                            OWN.stream(),
                             Stream.concat(
-                                    Stream.of(Hotels.CHANNELS.<Hotels>command()),
+                                    Stream.of(
+                                            Hotels.CHANNELS.<Hotels>command(),
+                                            CatalogueEndpoints.CONDITIONS.command(OWN)),
                                     Hotels.ARCHIVE.<Hotels>commands().stream()))
                     .toList();
     private static final List<MessageType<Event<Hotels>>> EVENTS =
@@ -93,7 +101,10 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
 
     @Override
     public AccessRules access() {
-        return AccessRules.of(name(), "hotel_id", "reservation_id").needing("wallet", "account_id");
+        return AccessRules.of(name(), "hotel_id", "reservation_id", "prefix")
+                .needing("wallet", "account_id")
+                .forUser(AccessRules.ANY_USER, 602, 607, 612, 613, 614, 621, 622)
+                .forUser("account_id", 627);
     }
 
     @Override
@@ -136,7 +147,9 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
         return Stream.of(
                         List.of(HotelEndpoints.putHotel(payments)),
                         HotelEndpoints.ALL,
-                        ReservationEndpoints.all(payments))
+                        CatalogueEndpoints.ALL,
+                        ReservationEndpoints.all(payments),
+                        StayEndpoints.all(payments))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -148,7 +161,10 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
 
     @Override
     public List<? extends Rejection> rejections() {
-        return List.of(HotelRejection.values());
+        return Stream.<Rejection>concat(
+                        Stream.of(HotelRejection.values()),
+                        Stream.of(Preconditions.Refusal.values()))
+                .toList();
     }
 
     @Override
@@ -179,6 +195,18 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
             if (!unpacked.isEmpty()) {
                 due.add(new PackNights(unpacked));
             }
+            committed
+                    .byRelease
+                    .between(0, 0, nowNanos, DUE_MAX)
+                    .forEach(one -> due.add(new StayCommand.ReleaseCardMoney(one.id())));
+            committed
+                    .foliosByRelease
+                    .between(0, 0, nowNanos, DUE_MAX)
+                    .forEach(one -> due.add(new StayCommand.ReleaseCardMoney(one.id())));
+            committed
+                    .foliosByRetry
+                    .between(0, 0, nowNanos, DUE_MAX)
+                    .forEach(one -> due.add(new StayCommand.RetryOpenRefunds(one.id())));
             due.addAll(committed.archive().due(nowNanos));
         }
         return due;

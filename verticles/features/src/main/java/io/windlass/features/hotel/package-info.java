@@ -23,7 +23,10 @@
  * to the payment system ({@link io.windlass.features.payment.rules.PaymentOrder}), which reports
  * the charge. A charge for a cancelled reservation is refunded.
  *
- * <p>Rules know no time zones: the refund deadlines are computed first, and the command carries
- * them.
+ * <p>A paid stay goes on to CHECKED_IN and CHECKED_OUT, or to NO_SHOW. Its taxes and the money of
+ * its changes are in a folio. A change that costs more holds the rooms of both stays until it is
+ * paid.
+ *
+ * <p>Events know no time zones: a decision finds the hotel's date, and its event has the result.
  */
 package io.windlass.features.hotel;

@@ -12,11 +12,24 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HotelContractTest {
+    private static final String OPENING = "PUT .*(hotel_id|room_type).";
+    private static final List<String> CHOICES =
+            List.of(
+                    "/v1/hotels.*",
+                    OPENING + "|POST /v1/reservations(/draft|.*/cancel)?|GET /v1/reservations.*",
+                    OPENING + "|PUT .*taxes|.*/(draft|change|change/simulate|availability|refund)");
+    private static final String PAID_EVENTS =
+            "(Confirmed|Restored) hotel|.*Settled|.*Refund.*|Card.*|ChangePaying|CancelledInParts|AttendanceNoted";
+    private static final String PAID_ANSWERS =
+            ".*(_status|/stuck|movements|pending_change|/check-|/no-show|/refund PENDING).*"
+                    + "|.*/change( PENDING|.*(payment_id|checkout_url))";
+
     private final HotelFeature feature = new HotelFeature(PaymentSettings.none(), 0);
 
     @BeforeAll
@@ -46,29 +59,24 @@ class HotelContractTest {
         GoldenEvents.check(feature, Path.of("src/test/resources/golden/hotel/events.txt"));
     }
 
-    /** The answers of wallet and payments are met in the tests of paid stays. */
-    @Tag("slow")
+    /**
+     * Among all endpoints a draft seldom finds its hotel, so runs have a choice of them. What needs
+     * a paid stay is met in the tests that have a wallet and payments.
+     */
+    @Tag("long")
     @Test
-    void aRunMeetsAllThereIs() {
-        assertEquals(
-                Set.of(
-                        "Confirmed hotel",
-                        "ReservationSettled",
-                        "OnlineSettled",
-                        "LaterSettled",
-                        "RefusedRefundNoted"),
-                FeatureContract.eventsNotMet(feature, 20, 2_000));
-        Set<String> missing =
-                FeatureContract.answersNotMet(
-                        feature,
-                        20,
-                        2_000,
-                        name -> name.endsWith("_status") || name.contains("/stuck"));
-        for (long seed = 1; seed <= 40 && !missing.isEmpty(); seed++) {
-            missing.removeAll(
-                    FeatureContract.answersMet(
-                            feature, "/v1/reservations.*|.*(hotel_id|room_type).", seed, 2_000));
+    void runsMeetAllThatNeedsNoMoney() {
+        Set<String> events = new TreeSet<>();
+        feature.events().forEach(type -> events.add(type.name()));
+        events.removeIf(name -> name.matches(PAID_EVENTS));
+        Set<String> answers =
+                FeatureContract.answersNotMet(feature, 0, 0, name -> name.matches(PAID_ANSWERS));
+        for (int seed = 1; seed <= 90 && !(events.isEmpty() && answers.isEmpty()); seed++) {
+            String chosen = CHOICES.get(seed % CHOICES.size());
+            events.removeAll(FeatureContract.eventsMet(feature, chosen, seed, 900));
+            answers.removeAll(FeatureContract.answersMet(feature, chosen, seed, 900));
         }
-        assertEquals(Set.of(), missing);
+        assertEquals(Set.of(), events);
+        assertEquals(Set.of(), answers);
     }
 }

@@ -6,18 +6,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 
 /** Random guests of a small hotel, compared with lists and sums. */
 class HotelProperties {
     private static final int STEPS = 120;
     private static final int ROOMS = 3;
-    private static final int RATE = 100;
+    private static final int NIGHTS = 8;
+
+    /** The rate of 100 with a tax of 5 % and a fee of 2. */
+    private static final int RATE = 107;
+
     private static final int MONEY = 900;
     private static final LocalDate FIRST = LocalDate.of(2027, 3, 1);
     private static final List<String> GUESTS = List.of("alice", "bob");
@@ -28,13 +35,15 @@ class HotelProperties {
     private static final long HOLD_SECONDS = 100;
     private static final int PAUSES = 3;
 
-    /** The model's record of a reservation. */
+    /** The model's record of a reservation; {@code payers} has a name for each night of a room. */
     private static final class Booked {
-        private final int from;
-        private final int to;
-        private final int rooms;
+        private final Deque<String> payers = new ArrayDeque<>();
+        private int from;
+        private int to;
+        private int rooms;
+
         private String status = "DRAFT";
-        private String payer = "";
+
         private int pauses;
 
         Booked(int from, int to, int rooms) {
@@ -43,8 +52,8 @@ class HotelProperties {
             this.rooms = rooms;
         }
 
-        int total() {
-            return (to - from) * rooms * RATE;
+        int units() {
+            return (to - from) * rooms;
         }
 
         boolean holds(int night) {
@@ -61,17 +70,28 @@ class HotelProperties {
     @Seeds(12)
     void noRoomIsSoldTwiceAndMoneyFollowsTheReservations(long seed) {
         random = new Random(seed);
+        house.catalogue(
+                "PUT /taxes",
+                "taxes",
+                List.of(
+                        Map.of("name", "VAT", "percent", 5L),
+                        Map.of("name", "City", "per_night", "2")));
         for (int i = 0; i < STEPS; i++) {
-            int dice = random.nextInt(10);
+            int dice = random.nextInt(14);
             if (dice < 4) {
                 draft();
             } else if (dice < 7) {
                 pay();
             } else if (dice < 9) {
                 cancel();
-            } else {
+            } else if (dice < 10) {
                 pause();
+            } else {
+                change();
             }
+            assertEquals(
+                    IntStream.range(0, NIGHTS).mapToObj(this::taken).toList(),
+                    house.taken(FIRST.toString(), NIGHTS));
         }
         model.forEach(
                 (id, one) ->
@@ -81,21 +101,77 @@ class HotelProperties {
         GUESTS.forEach(guest -> assertEquals(money.get(guest) + ".00", house.balance(guest)));
         int paid = GUESTS.size() * MONEY - money.values().stream().mapToInt(one -> one).sum();
         assertEquals(paid + ".00", house.balance("hotel:h1"));
+        house.checkReplay();
+    }
+
+    private Booked wish() {
+        int from = random.nextInt(5);
+        return new Booked(from, from + 1 + random.nextInt(3), 1 + random.nextInt(2));
+    }
+
+    private int taken(int night) {
+        return model.values().stream()
+                .filter(one -> one.holds(night))
+                .mapToInt(one -> one.rooms)
+                .sum();
+    }
+
+    private boolean fits(Booked wish, Booked old) {
+        return IntStream.range(wish.from, wish.to)
+                .allMatch(
+                        night ->
+                                taken(night) - (old.holds(night) ? old.rooms : 0) + wish.rooms
+                                        <= ROOMS);
+    }
+
+    /** Lets {@code guest} pay what is missing of {@code units}, or refunds the newest payers. */
+    private boolean settle(Booked one, int units, String guest) {
+        if ((units - one.payers.size()) * RATE > money.get(guest)) {
+            return false;
+        }
+        while (one.payers.size() < units) {
+            one.payers.push(guest);
+            money.merge(guest, -RATE, Integer::sum);
+        }
+        while (one.payers.size() > units) {
+            money.merge(one.payers.pop(), RATE, Integer::sum);
+        }
+        return true;
+    }
+
+    private void change() {
+        any(
+                (id, one) -> {
+                    Booked wish = wish();
+                    String guest = GUESTS.get(random.nextInt(GUESTS.size()));
+                    String answer =
+                            house.change(
+                                    id,
+                                    "check_in",
+                                    FIRST.plusDays(wish.from).toString(),
+                                    "check_out",
+                                    FIRST.plusDays(wish.to).toString(),
+                                    "rooms",
+                                    (long) wish.rooms,
+                                    "account_id",
+                                    guest);
+                    boolean isChanged =
+                            one.holds(one.from)
+                                    && fits(wish, one)
+                                    && (one.status.equals("DRAFT")
+                                            || settle(one, wish.units(), guest));
+                    assertEquals(isChanged, answer.contains("CHANGED"), answer);
+                    if (isChanged) {
+                        one.from = wish.from;
+                        one.to = wish.to;
+                        one.rooms = wish.rooms;
+                    }
+                });
     }
 
     private void draft() {
-        int from = random.nextInt(5);
-        Booked wish = new Booked(from, from + 1 + random.nextInt(3), 1 + random.nextInt(2));
-        boolean fits = true;
-        for (int night = wish.from; night < wish.to; night++) {
-            int date = night;
-            int taken =
-                    model.values().stream()
-                            .filter(one -> one.holds(date))
-                            .mapToInt(one -> one.rooms)
-                            .sum();
-            fits &= taken + wish.rooms <= ROOMS;
-        }
+        Booked wish = wish();
+        boolean fits = fits(wish, new Booked(0, 0, 0));
         String id =
                 house.draft(
                         FIRST.plusDays(wish.from).toString(),
@@ -115,10 +191,8 @@ class HotelProperties {
                 (id, one) -> {
                     String guest = GUESTS.get(random.nextInt(GUESTS.size()));
                     house.pay(id, guest);
-                    if (one.status.equals("DRAFT") && money.get(guest) >= one.total()) {
+                    if (one.status.equals("DRAFT") && settle(one, one.units(), guest)) {
                         one.status = "PAID";
-                        one.payer = guest;
-                        money.merge(guest, -one.total(), Integer::sum);
                     }
                 });
     }
@@ -127,9 +201,7 @@ class HotelProperties {
         any(
                 (id, one) -> {
                     house.cancel(id);
-                    if (one.status.equals("PAID")) {
-                        money.merge(one.payer, one.total(), Integer::sum);
-                    }
+                    settle(one, 0, GUESTS.get(0));
                     one.status = one.status.equals("EXPIRED") ? one.status : "CANCELLED";
                 });
     }

@@ -1,16 +1,21 @@
 package io.windlass.features.hotel;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Night;
 import io.windlass.features.payment.PaymentFeature;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.CalledFeature;
+import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.LentTables;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.rule.Command;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Hotels, payments and a wallet in one partition, spoken to through their endpoints. */
 final class House {
@@ -34,10 +40,14 @@ final class House {
     private static final WalletFeature WALLET = new WalletFeature();
     private static final Pattern MADE = Pattern.compile("\"reservation_id\":\"([^\"]+)\"");
 
+    static final String ACTION = "POST /v1/reservations/{reservation_id}/";
+
     private final CalledFeature<Hotels> hotel = new CalledFeature<>(HOTEL);
     private final Hotels committed = HOTEL.state(live().tables().committed());
     private final Bank<?> bank = Bank.of(WALLET);
     private final Bank<?> payments = Bank.of(new PaymentFeature(PAYMENTS));
+
+    private int changes;
 
     House() {
         LentTables.lend(WALLET);
@@ -211,5 +221,78 @@ final class House {
         other.take(Mail.taken(other.feature, other.committed, HOTEL));
         live().commitAll();
         return !orders.isEmpty() || !outcomes.isEmpty();
+    }
+
+    /** Fails unless {@code answer} contains all parts, which have ' for quotes. */
+    static void has(String answer, String... parts) {
+        for (String part : parts) {
+            assertTrue(
+                    answer.contains(part.replace('\'', '"')), () -> part + " is not in " + answer);
+        }
+    }
+
+    /** Calls a path below the hotel, such as {@code GET /taxes}. */
+    String catalogue(String endpoint, Object... fields) {
+        String[] words = (endpoint + " ").split(" ", -1);
+        return hotel(
+                words[0] + " /v1/hotels/{hotel_id}" + words[1], with("hotel_id", "h1", fields));
+    }
+
+    /** Posts an action of a reservation. */
+    String act(String id, String action, Object... fields) {
+        return hotel(ACTION + action, with("reservation_id", id, fields));
+    }
+
+    /** Sends a change twice, and returns the second answer, which has its outcome. */
+    String change(String id, Object... fields) {
+        Object[] all = with("change_id", "change-" + ++changes, fields);
+        act(id, "change", all);
+        return act(id, "change", all);
+    }
+
+    /** Uses a card on the page of a payment, and lets the sandbox report. */
+    void card(String payment, String card) {
+        payment("POST /sandbox/payments/{payment_id}/pay", "payment_id", payment, "card", card);
+        payments(Duration.ofSeconds(3));
+    }
+
+    void simulate(String payment, String event) {
+        payment(
+                "POST /sandbox/payments/{payment_id}/simulate",
+                "payment_id",
+                payment,
+                "event",
+                event);
+        payments(Duration.ofSeconds(3));
+    }
+
+    /** The held or paid rooms of {@code nights} nights. */
+    List<Integer> taken(String from, int nights) {
+        LocalDate first = LocalDate.parse(from);
+        return committed.nights.between(1, first, first.plusDays(nights)).stream()
+                .map(Night::taken)
+                .toList();
+    }
+
+    /** Advances time for the hotels, and carries what they order. */
+    void pass(Duration time) {
+        hotel.pass(time);
+        carry();
+    }
+
+    private static Object[] with(String name, Object value, Object... fields) {
+        return Stream.concat(Stream.of(name, value), Stream.of(fields)).toArray();
+    }
+
+    /** Charges a card before the messages that wait are carried. */
+    void chargeUnheard(String payment) {
+        payments.called.call(
+                "POST /sandbox/payments/{payment_id}/pay", "payment_id", payment, "card", "pays");
+        payments(Duration.ofSeconds(3));
+    }
+
+    /** Fails unless a replay of the log, also behind a snapshot, leads to the same rows. */
+    void checkReplay() {
+        FeatureContract.checkReplay(HOTEL, live(), live().log().size() / 2);
     }
 }

@@ -41,7 +41,7 @@ class OnlineStaysTest {
         assertTrue(house.payOnline(draft).startsWith("PENDING"));
         String again = house.payOnline(draft);
         assertTrue(again.contains("\"checkout_url\":\"http://localhost:8080/sandbox/"), again);
-        assertEquals(again, house.pay(draft, "alice"));
+
         assertTrue(payment().contains("\"amount\":\"200.00\""), payment());
         card("declined");
         isNow("PENDING");

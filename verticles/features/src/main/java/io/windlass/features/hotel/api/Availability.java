@@ -8,6 +8,7 @@ import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.RoomType;
 import io.windlass.features.hotel.state.Selling;
 import io.windlass.features.hotel.state.Stay;
+import io.windlass.features.hotel.state.Tax;
 import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer;
@@ -54,7 +55,8 @@ record Availability(
                             example = "min_stay",
                             omitted = true)
                     Optional<String> restricted,
-            @Property("Each night.") List<Free> nights) {}
+            @Property("Each night.") List<Free> nights,
+            Tax.Lines lines) {}
 
     /** A night. */
     record Free(
@@ -65,7 +67,7 @@ record Availability(
 
     @Override
     public Finding<Hotels> ask(Hotels committed, Moment now) {
-        Optional<Hotel> hotel = committed.hotels.find(id);
+        Optional<Hotel> hotel = committed.hotel(id);
         if (hotel.isEmpty()) {
             return new Finding.Found<>(Answer.rejected(HotelRejection.HOTEL_NOT_FOUND));
         }
@@ -88,7 +90,9 @@ record Availability(
     private Room room(Hotels committed, Hotel hotel, RoomType type) {
         Selling selling = Selling.of(committed, hotel, type, from, to);
         Denomination money = hotel.money();
-        long total = Reservation.total(selling.prices(), 1);
+        List<Tax> taxes = committed.terms(id).taxes();
+        List<Reservation.Price> prices = selling.prices();
+        long total = Tax.total(taxes, prices, 1);
         return new Room(
                 type.id().roomType(),
                 selling.nights().stream().mapToInt(Offer::shown).min().orElse(0),
@@ -101,6 +105,7 @@ record Availability(
                                                 night.night().id().date(),
                                                 night.shown(),
                                                 money.format(night.price())))
-                        .toList());
+                        .toList(),
+                Tax.lines(taxes, prices, 1, money));
     }
 }

@@ -11,6 +11,7 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Stay;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Access;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
@@ -39,14 +40,21 @@ final class Cancellations {
             Field.optionalQuery(
                     "dry_run", FieldTypes.choice(List.of("true", "false"), word -> word), "true");
 
+    private static final Field<String> BY =
+            Field.optional(
+                    "by", FieldTypes.choice(List.of("guest", "hotel"), word -> word), "guest");
+
     static final Endpoint<Hotels> ENDPOINT =
             new Endpoint<>(
                     624,
                     Endpoint.Method.POST,
                     ReservationEndpoints.PATH + "/cancel",
-                    WRITE,
+                    new Access.Raised(
+                            WRITE,
+                            Endpoint.Scope.OPERATE,
+                            List.of(new Access.Condition<>(BY, "hotel"::equals, "hotel"))),
                     "Cancels and refunds a reservation",
-                    List.of(CANCELLED_ID, REASON, DRY_RUN),
+                    List.of(CANCELLED_ID, REASON, DRY_RUN, BY),
                     Optional.empty(),
                     new Verb.Prepare<>(
                             RecordEndpoint.result(HotelDocuments.Cancellation.class),
@@ -60,6 +68,7 @@ final class Cancellations {
         Route route = Route.of(request.tenant(), id.reservationId());
         TermsQuestion question = new TermsQuestion(id);
         boolean isDryRun = request.find(DRY_RUN).equals(Optional.of("true"));
+        boolean isByHotel = request.find(BY).equals(Optional.of("hotel"));
         String reason = request.find(REASON).orElse("");
         return Read.good(
                 new Verb.Preparation<>(
@@ -68,7 +77,10 @@ final class Cancellations {
                                 new Verb.Intent<>(
                                         route,
                                         new CancelReservation(
-                                                id, reason, isDryRun, question.terms))));
+                                                id,
+                                                reason,
+                                                isDryRun,
+                                                isByHotel ? Terms.OF_HOTEL : question.terms))));
     }
 
     /** Computes the refund deadlines in the hotel's time zone. */

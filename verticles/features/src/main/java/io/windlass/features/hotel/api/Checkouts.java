@@ -2,6 +2,7 @@ package io.windlass.features.hotel.api;
 
 import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
 
+import io.windlass.features.hotel.rules.PayFromWallet;
 import io.windlass.features.hotel.rules.PayOnline;
 import io.windlass.features.hotel.rules.PayReservation;
 import io.windlass.features.hotel.state.HotelDocuments;
@@ -10,7 +11,9 @@ import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.payment.rules.PaymentOrder;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.kernel.answer.Answer.Success;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
@@ -54,14 +57,21 @@ final class Checkouts {
                 new Verb.Submit<>(
                         RecordEndpoint.result(HotelDocuments.Payment.class),
                         List.of(Success.CREATED, Success.PENDING),
-                        request -> pay(form.read(request), request.tenant(), payments)));
+                        request -> pay(form.read(request), request, payments)));
     }
 
     private static Read<Verb.Intent<Hotels>> pay(
-            Paying paying, int tenant, PaymentSettings payments) {
+            Paying paying, Request request, PaymentSettings payments) {
         if (paying.accountId.isPresent() == paying.returnUrl.isPresent()) {
             return Read.bad(
                     FieldType.INVALID_FIELD, "account_id", "send either account_id or return_url");
+        }
+        // A user's name is no proof of owning an account: it may be that of an external one.
+        if (paying.accountId.isPresent() && request.principal().user().isPresent()) {
+            return Read.bad(
+                    Malformed.FORBIDDEN,
+                    "account_id",
+                    "the token of an end user pays by card only: send return_url");
         }
         Reservation.Id id = paying.id;
         return paying.accountId
@@ -70,10 +80,13 @@ final class Checkouts {
                                 intent(
                                         id,
                                         account,
-                                        place -> new PayReservation(id, account, place)))
+                                        place ->
+                                                fromWallet(
+                                                        new PayReservation(id, account, place),
+                                                        payments)))
                 .orElseGet(
                         () -> {
-                            PaymentSettings.Ticket ticket = payments.ticket(tenant);
+                            PaymentSettings.Ticket ticket = payments.ticket(request.tenant());
                             String url = paying.returnUrl.orElseThrow();
                             return intent(
                                     id,
@@ -82,8 +95,12 @@ final class Checkouts {
                         });
     }
 
+    private static Command<Hotels> fromWallet(PayReservation pay, PaymentSettings payments) {
+        return payments.isUpgraded().getAsBoolean() ? new PayFromWallet(pay) : pay;
+    }
+
     /** Routes a command that needs the partition of the id {@code other}. */
-    private static Read<Verb.Intent<Hotels>> intent(
+    static Read<Verb.Intent<Hotels>> intent(
             Reservation.Id id, String other, IntFunction<? extends Command<Hotels>> command) {
         Route route = Route.of(id.tenant(), id.reservationId(), other);
         return Read.good(new Verb.Intent<>(route, command.apply(0), command));

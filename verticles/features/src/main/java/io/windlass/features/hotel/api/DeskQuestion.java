@@ -10,7 +10,6 @@ import io.windlass.features.hotel.state.Reservation.Status;
 import io.windlass.features.hotel.state.RoomType;
 import io.windlass.features.hotel.state.Stay;
 import io.windlass.features.wallet.orders.AmountType;
-import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
@@ -32,7 +31,7 @@ sealed interface DeskQuestion extends Question<Hotels> {
         @Override
         public Finding<Hotels> ask(Hotels committed, Moment now) {
             return Finding.found(
-                    committed.hotels.find(id).map(Hotel::told), HotelRejection.HOTEL_NOT_FOUND);
+                    committed.hotel(id).map(Hotel::told), HotelRejection.HOTEL_NOT_FOUND);
         }
     }
 
@@ -112,41 +111,54 @@ sealed interface DeskQuestion extends Question<Hotels> {
             }
             List<Guests> inHouse =
                     committed.stays.in(hotel.get().number(), date).stream()
-                            .filter(one -> one.status() == Status.PAID)
+                            .filter(one -> one.status().isPaid() && one.status().holdsRooms())
                             .toList();
             List<Reservation> arriving =
                     inHouse.stream()
                             .filter(one -> one.checkIn().equals(date))
                             .map(one -> one.reservation().get())
                             .toList();
-            Denomination money = hotel.get().money();
+
             return new Finding.Found<>(
                     Answer.done(
                             new Day(
-                                    arriving.stream().map(one -> Arrival.of(one, money)).toList(),
-                                    tooMany(excess(committed, hotel.get(), inHouse), arriving)
+                                    arriving.stream()
+                                            .map(one -> Arrival.of(one, committed))
+                                            .toList(),
+                                    tooMany(
+                                                    committed,
+                                                    excess(committed, hotel.get(), inHouse),
+                                                    arriving)
                                             .stream()
-                                            .map(one -> Arrival.of(one, money))
+                                            .map(one -> Arrival.of(one, committed))
                                             .toList())));
         }
 
         /** The rooms that are missing, by the number of the type of room. */
         private Map<Integer, Integer> excess(Hotels committed, Hotel hotel, List<Guests> inHouse) {
             Map<Integer, Integer> excess = new TreeMap<>();
-            inHouse.forEach(one -> excess.merge(one.roomType(), one.rooms(), Integer::sum));
-            for (RoomType type : Availability.roomTypes(committed, hotel)) {
-                int rooms = committed.offer(hotel, type, date).rooms();
-                excess.computeIfPresent(type.number(), (number, taken) -> taken - rooms);
+            for (Guests one : inHouse) {
+                if (!excess.containsKey(one.roomType())) {
+                    String name = one.reservation().get().stay().roomType();
+                    RoomType type =
+                            committed
+                                    .roomTypes
+                                    .find(new RoomType.Id(id.tenant(), id.hotelId(), name))
+                                    .orElseThrow();
+                    excess.put(one.roomType(), -committed.offer(hotel, type, date).rooms());
+                }
+                excess.merge(one.roomType(), one.rooms(), Integer::sum);
             }
             return excess;
         }
 
         /** Picks the cheapest arrivals until the others have rooms. */
         private static List<Reservation> tooMany(
-                Map<Integer, Integer> excess, List<Reservation> arriving) {
+                Hotels committed, Map<Integer, Integer> excess, List<Reservation> arriving) {
             List<Reservation> moved = new ArrayList<>();
             arriving.stream()
-                    .sorted(Comparator.comparingLong(Reservation::total))
+                    .filter(one -> one.status() == Status.PAID)
+                    .sorted(Comparator.comparingLong(committed::total))
                     .forEach(
                             one -> {
                                 int missing = excess.getOrDefault(one.roomType(), 0);
@@ -182,15 +194,17 @@ sealed interface DeskQuestion extends Question<Hotels> {
             @Property(value = "The type of room.", example = "double") String roomType,
             @Property(value = "The number of rooms.", example = "1") int rooms,
             @Property(value = "The price.", example = "450.00", type = AmountType.class)
-                    String total) {
-        static Arrival of(Reservation one, Denomination money) {
+                    String total,
+            @Property("PAID or CHECKED_IN.") Status status) {
+        static Arrival of(Reservation one, Hotels committed) {
             Stay stay = one.stay();
             return new Arrival(
                     one.id(),
                     new Person(stay.guest().name(), stay.guest().email().orElse("")),
                     stay.roomType(),
                     stay.rooms(),
-                    money.format(one.total()));
+                    committed.money(one.id()).format(committed.total(one)),
+                    one.status());
         }
     }
 }

@@ -12,21 +12,34 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Streams the changes to a night's reservations. Used on the partition's loop. */
 public final class DeskWatcher implements Watcher<Hotels> {
     private final Hotel.Id hotel;
     private final LocalDate date;
-    private final Map<Long, Status> told = new HashMap<>();
+    private final Map<Long, Seen> told = new TreeMap<>();
     private long changes = -1;
 
     public DeskWatcher(Hotel.Id hotel, LocalDate date) {
         this.hotel = hotel;
         this.date = date;
     }
+
+    /** The last message about a reservation, and the number of its type of room. */
+    private record Seen(News news, int roomType) {
+        boolean isOf(Guests one) {
+            return news.status == one.status()
+                    && news.rooms == one.rooms()
+                    && roomType == one.roomType();
+        }
+    }
+
+    /** A reservation that a change has moved to other nights. */
+    record Moved(@Property(value = "Always moved.", example = "moved") String op, Reservation.Id id)
+            implements RecordDocument {}
 
     /** The taken rooms of a night. */
     public record Sum(
@@ -58,12 +71,20 @@ public final class DeskWatcher implements Watcher<Hotels> {
         changes = committed.stays.changes(number);
         List<Document> news = new ArrayList<>();
         int rooms = 0;
+        Map<Long, Seen> gone = new TreeMap<>(told);
+        told.clear();
         for (Guests one : guests) {
             rooms += one.status().holdsRooms() ? one.rooms() : 0;
-            if (told.put(one.number(), one.status()) != one.status()) {
-                news.add(news(one.reservation().get()));
+            Seen seen = gone.remove(one.number());
+            if (seen == null || !seen.isOf(one)) {
+                seen = new Seen(news(one.reservation().get()), one.roomType());
+                news.add(seen.news);
             }
+            told.put(one.number(), seen);
         }
+        gone.values().stream()
+                .filter(seen -> seen.news.status.holdsRooms())
+                .forEach(seen -> news.add(new Moved("moved", seen.news.id)));
         if (isFirst || !news.isEmpty()) {
             news.add(new Sum("night", date, rooms));
         }

@@ -1,5 +1,6 @@
 package io.windlass.features.hotel.api;
 
+import static io.windlass.features.hotel.api.CatalogueEndpoints.CONDITIONS;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.OPERATE;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
 import static io.windlass.kernel.record.RecordEndpoint.get;
@@ -76,16 +77,17 @@ public final class HotelEndpoints {
             List.of(
                     get(602, HOTEL, READ, "Reads a hotel")
                             .asks(DeskQuestion.ShowHotel.class, Hotel.Told.class),
-                    put(
-                                    603,
-                                    HOTEL + "/room-types/{room_type}",
-                                    OPERATE,
-                                    "Creates or updates a room type")
-                            .submits(
-                                    OwnerCommand.PutRoomType.class,
-                                    RoomType.Told.class,
-                                    Success.DONE,
-                                    Success.CREATED),
+                    CONDITIONS.guard(
+                            put(
+                                            603,
+                                            HOTEL + "/room-types/{room_type}",
+                                            OPERATE,
+                                            "Creates or updates a room type")
+                                    .submits(
+                                            OwnerCommand.PutRoomType.class,
+                                            RoomType.Told.class,
+                                            Success.DONE,
+                                            Success.CREATED)),
                     post(
                                     604,
                                     HOTEL + "/inventory",
@@ -98,8 +100,15 @@ public final class HotelEndpoints {
                                     OPERATE,
                                     "Removes the rates, rooms and restrictions of nights")
                             .submits(OwnerCommand.ResetInventory.class, OwnerEvent.Changed.class),
-                    put(605, HOTEL + "/pricing", OPERATE, "Replaces the prices by occupancy")
-                            .submits(OwnerCommand.SetRoomPrices.class, OwnerEvent.Prices.class),
+                    CONDITIONS.guard(
+                            put(
+                                            605,
+                                            HOTEL + "/pricing",
+                                            OPERATE,
+                                            "Replaces the prices by occupancy")
+                                    .submits(
+                                            OwnerCommand.SetRoomPrices.class,
+                                            OwnerEvent.Prices.class)),
                     post(
                                     606,
                                     HOTEL + "/pricing/simulate",
@@ -127,24 +136,26 @@ public final class HotelEndpoints {
                             new Verb.Watch<>(
                                     List.of(
                                             RecordEndpoint.result(DeskWatcher.Sum.class),
-                                            RecordEndpoint.result(DeskWatcher.News.class)),
+                                            RecordEndpoint.result(DeskWatcher.News.class),
+                                            RecordEndpoint.result(DeskWatcher.Moved.class)),
                                     HotelEndpoints::watch)));
 
     private HotelEndpoints() {}
 
     public static Endpoint<Hotels> putHotel(PaymentSettings settings) {
-        return new Endpoint<>(
-                601,
-                Endpoint.Method.PUT,
-                HOTEL,
-                OPERATE,
-                "Creates or updates a hotel",
-                SET.fields(),
-                Optional.empty(),
-                new Verb.Submit<>(
-                        RecordEndpoint.result(Hotel.Told.class),
-                        List.of(Success.DONE, Success.CREATED),
-                        request -> read(request, settings.isUpgraded().getAsBoolean())));
+        return CONDITIONS.guard(
+                new Endpoint<>(
+                        601,
+                        Endpoint.Method.PUT,
+                        HOTEL,
+                        OPERATE,
+                        "Creates or updates a hotel",
+                        SET.fields(),
+                        Optional.empty(),
+                        new Verb.Submit<>(
+                                RecordEndpoint.result(Hotel.Told.class),
+                                List.of(Success.DONE, Success.CREATED),
+                                request -> read(request, settings.isUpgraded().getAsBoolean()))));
     }
 
     private static Read<Verb.Watching<Hotels>> watch(Request request) {

@@ -9,6 +9,7 @@ public final class HotelGlossary {
                     """
                     account_id: The wallet account that pays.
                     arrivals: The reservations that begin on that day.
+                    by: Who cancels; the hotel refunds in full and needs the scope operate.
                     cancellation: The refund steps, by days before arrival.
                     check_in: The first night.
                     check_out: The morning of departure.
@@ -21,6 +22,7 @@ public final class HotelGlossary {
                     held_until: The time until which rooms and price are kept.
                     hotel_id: The id of the hotel.
                     idempotency_key: Your key; repeating it returns the first draft.
+                    if_match: The ETag that the document must still have.
                     name: The display name.
                     nights: The nights, each with its rate.
                     occupancy_percent: The occupancy from which the step applies, in percent.

@@ -2,6 +2,7 @@ package io.windlass.features.hotel.api;
 
 import io.windlass.features.hotel.state.Booking;
 import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Reservation;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
@@ -15,8 +16,9 @@ import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Lists the cancelled reservations of a tenant whose guest lacks the refund. Used once. */
+/** Lists the reservations of a tenant whose guest lacks a refund. Used once. */
 final class ListStuckRefunds implements Verb.Gathering<Hotels> {
     static final Endpoint<Hotels> ENDPOINT =
             new Endpoint<>(
@@ -52,9 +54,10 @@ final class ListStuckRefunds implements Verb.Gathering<Hotels> {
     private record Look(int tenant, int room) implements RowLookup<Hotels, List<Booking>> {
         @Override
         public List<Booking> read(Hotels committed, Moment now) {
-            return committed
-                    .refused
-                    .all(committed)
+            Stream<Reservation> changed =
+                    committed.stuckFolios.between(tenant, 0, 0, room).stream()
+                            .map(one -> committed.reservations.find(one.id()).orElseThrow());
+            return Stream.concat(committed.refused.all(committed), changed)
                     .filter(one -> one.id().tenant() == tenant)
                     .limit(room)
                     .map(one -> Booking.of(one, committed))

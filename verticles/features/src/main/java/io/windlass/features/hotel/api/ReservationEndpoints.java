@@ -57,7 +57,8 @@ public final class ReservationEndpoints {
                         .asks(DeskQuestion.ShowReservation.class, Booking.class),
                 ReservationWatcher.endpoint(PATH + "/live"),
                 Cancellations.ENDPOINT,
-                ListStuckRefunds.ENDPOINT);
+                ListStuckRefunds.ENDPOINT,
+                ListGuestReservations.endpoint(ALL_PATH));
     }
 
     private ReservationEndpoints() {}

@@ -39,7 +39,7 @@ record SimulatePrices(
 
     @Override
     public Finding<Hotels> ask(Hotels committed, Moment now) {
-        Optional<Hotel> hotel = committed.hotels.find(id);
+        Optional<Hotel> hotel = committed.hotel(id);
         if (hotel.isEmpty()) {
             return new Finding.Found<>(Answer.rejected(HotelRejection.HOTEL_NOT_FOUND));
         }

@@ -31,8 +31,17 @@ sealed interface AftermathEvent extends HotelEvent {
         @Override
         public void evolve(Hotels state, Moment moment) {
             state.channels().receive(cause.arrival());
+            PaymentOutcome outcome = cause.outcome();
+            Reservation.Id id = SettleReservation.id(outcome.key());
+            boolean isOfMovement =
+                    SettleReservation.movement(outcome.key()).isPresent()
+                            || (!outcome.refundId().isEmpty() && state.folio(id).hasMovements());
+            if (isOfMovement) {
+                Cashier.work(state, id, moment, cashier -> cashier.hear(outcome));
+                return;
+            }
             state.reservations
-                    .find(SettleReservation.id(cause.outcome().subject()))
+                    .find(id)
                     .filter(Reservation::isOnline)
                     .ifPresent(now -> settle(state, now, moment));
         }

@@ -1,9 +1,10 @@
 package io.windlass.features.hotel.rules;
 
-import io.windlass.features.hotel.state.Aftermath;
+import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Movement;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Reservation.Giving;
 import io.windlass.features.hotel.state.Reservation.Money;
@@ -35,7 +36,10 @@ public record CancelReservation(
     private static final int PERCENT = 100;
 
     /** The percentage that is refunded before a deadline. */
-    public record Terms(long untilNanos, int percent) {}
+    public record Terms(long untilNanos, int percent) {
+        /** The terms of a cancellation by the hotel. */
+        public static final List<Terms> OF_HOTEL = List.of(new Terms(Long.MAX_VALUE, PERCENT));
+    }
 
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {
@@ -44,18 +48,22 @@ public record CancelReservation(
             return Outcome.refused(HotelRejection.RESERVATION_NOT_FOUND);
         }
         Reservation now = found.get();
+        Folio folio = state.folio(id);
         if (now.status() == Status.CANCELLED) {
-            return repeated(now, state);
+            return folio.hasMovements() ? repeated(now, folio, state) : repeated(now, state);
         }
-        if (now.status() == Status.PENDING && !now.isOnline()) {
+        if (now.status().isPaid() && now.status() != Status.PAID && !terms.equals(Terms.OF_HOTEL)) {
+            return Outcome.answered(HotelRejection.wrongStatus(now.status()));
+        }
+        if ((now.status() == Status.PENDING && !now.isOnline()) || folio.isPaying()) {
             return Outcome.refused(HotelRejection.PAYMENT_PENDING);
         }
         boolean isLate = now.heldUntilNanos() <= moment.timeNanos();
         if (now.status() == Status.EXPIRED || (now.status() == Status.DRAFT && isLate)) {
             return Outcome.refused(HotelRejection.DRAFT_EXPIRED);
         }
-        long refund = now.status() == Status.PAID ? refund(now, moment) : 0;
-        if (refund > 0 && state.aftermath(id).charge() == Aftermath.ChargeStatus.DISPUTED) {
+        long refund = now.status().isPaid() ? refund(state.total(now), moment) : 0;
+        if (refund > 0 && state.isDisputed(id)) {
             return Outcome.refused(HotelRejection.CHARGE_DISPUTED);
         }
         return isDryRun ? told(state, now.status(), refund) : cancelled(state, now, refund);
@@ -69,7 +77,23 @@ public record CancelReservation(
                         ? PaymentOrder.refusal(state.channels(), now.money().partition())
                         : TransferOrder.refusal(state.channels(), place);
         return refusal.<Outcome<Hotels>>map(Outcome::answered)
-                .orElseGet(() -> Outcome.logged(new ReservationCancelled(this, refund)));
+                .orElseGet(
+                        () ->
+                                Outcome.logged(
+                                        state.folio(id).hasMovements()
+                                                ? new StayEvent.CancelledInParts(this, refund)
+                                                : new ReservationCancelled(this, refund)));
+    }
+
+    /** Like the other {@code repeated}, for a reservation with movements. */
+    private Outcome<Hotels> repeated(Reservation now, Folio folio, Hotels state) {
+        if (!isDryRun && (folio.isCancelling() || folio.cancellation().findAny().isEmpty())) {
+            return new Outcome.Recalled<>(now.money().cancelled());
+        }
+        return !isDryRun && folio.cancellation().anyMatch(Movement::isStuck)
+                ? cancelled(state, now, folio.refunded().amount())
+                : Outcome.answered(
+                        Answer.done(HotelDocuments.Cancellation.of(state, id, folio.refunded())));
     }
 
     /** The first answer again; a refund that was refused is tried once more. */
@@ -88,14 +112,14 @@ public record CancelReservation(
                 Answer.done(HotelDocuments.Cancellation.of(state, id, status, refund)));
     }
 
-    private long refund(Reservation now, Moment moment) {
+    private long refund(long total, Moment moment) {
         long percent =
                 terms.stream()
                         .filter(one -> moment.timeNanos() < one.untilNanos())
                         .findFirst()
                         .map(Terms::percent)
                         .orElse(0);
-        return now.total() / PERCENT * percent + now.total() % PERCENT * percent / PERCENT;
+        return total / PERCENT * percent + total % PERCENT * percent / PERCENT;
     }
 
     /** The reason of the first cancellation stands. */
@@ -116,11 +140,12 @@ public record CancelReservation(
 
     @Override
     public boolean isOpen(Hotels committed) {
-        return committed
-                .reservations
-                .find(id)
-                .filter(one -> one.money().giving() == Giving.OPEN)
-                .isPresent();
+        return committed.folio(id).isCancelling()
+                || committed
+                        .reservations
+                        .find(id)
+                        .filter(one -> one.money().giving() == Giving.OPEN)
+                        .isPresent();
     }
 
     @Override

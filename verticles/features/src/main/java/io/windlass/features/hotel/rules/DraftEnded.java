@@ -16,6 +16,9 @@ record DraftEnded(EndDraft cause) implements HotelEvent {
         Reservation now = state.reservations.find(cause.id()).orElseThrow();
         if (now.status() == Status.EXPIRED) {
             state.reservations.remove(cause.id());
+            if (state.folios.contains(cause.id())) {
+                state.folios.remove(cause.id());
+            }
         } else {
             state.put(now.with(Status.EXPIRED, now.money()), moment);
         }

@@ -16,7 +16,11 @@ public sealed interface HotelCommand extends RecordCommand<Hotels>
                 SettleOnline,
                 NoteTidings,
                 AftermathCommand,
-                PackNights {
+                PackNights,
+                CatalogueCommand,
+                StayCommand,
+                ChangeReservation,
+                PayFromWallet {
     /** A command that opens nothing winds up what an admitted one has begun. */
     @Override
     default boolean isFreeing() {

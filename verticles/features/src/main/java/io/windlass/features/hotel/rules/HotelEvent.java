@@ -15,4 +15,7 @@ public sealed interface HotelEvent extends DescribedEvent<Hotels>
                 OnlineSettled,
                 TidingsNoted,
                 AftermathEvent,
-                NightsPacked {}
+                NightsPacked,
+                CatalogueEvent,
+                StayEvent,
+                MovementEvent {}

@@ -3,10 +3,10 @@ package io.windlass.features.hotel.rules;
 import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
-import io.windlass.features.hotel.state.Offer;
 import io.windlass.features.hotel.state.RoomType;
 import io.windlass.features.hotel.state.Selling;
 import io.windlass.features.hotel.state.Stay;
+import io.windlass.features.hotel.state.Tax;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.record.Message;
@@ -15,6 +15,7 @@ import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.List;
 import java.util.Optional;
 
 /** Holds rooms and locks their price until the guest pays. */
@@ -42,47 +43,28 @@ public record MakeDraft(
 
     /** Decides a draft that has a new idempotency key, or none. */
     public Outcome<Hotels> decide(Hotels state, Moment moment, Optional<CommandId> key) {
-        Optional<Hotel> hotel = state.hotels.find(new Hotel.Id(tenant, stay.hotelId()));
+        Optional<Hotel> hotel = state.hotel(new Hotel.Id(tenant, stay.hotelId()));
         if (hotel.isEmpty()) {
             return Outcome.refused(HotelRejection.HOTEL_NOT_FOUND);
         }
         Optional<RoomType> type =
-                state.roomTypes.find(new RoomType.Id(tenant, stay.hotelId(), stay.roomType()));
+                state.roomType(new RoomType.Id(tenant, stay.hotelId(), stay.roomType()));
         if (type.isEmpty()) {
             return Outcome.refused(HotelRejection.ROOM_TYPE_NOT_FOUND);
         }
-        Optional<Malformed> wrong = stay.wrong(moment.timeNanos());
+        Optional<Malformed> wrong = stay.wrong(hotel.get().today(moment.timeNanos()));
         if (wrong.isPresent()) {
             return Outcome.answered(wrong.get());
         }
         Selling selling =
                 Selling.of(state, hotel.get(), type.get(), stay.checkIn(), stay.checkOut());
-        Optional<Selling.Rule> rule = selling.restriction();
-        if (rule.isPresent()) {
-            return Outcome.answered(
-                    Answer.rejected(
-                            HotelRejection.RESTRICTED,
-                            out -> {
-                                out.text("rule", rule.get().word());
-                                out.text("date", rule.get().date().toString());
-                            }));
+        Optional<Answer> refusal = selling.refusal(stay.rooms(), night -> true);
+        if (refusal.isPresent()) {
+            return Outcome.answered(refusal.get());
         }
-        return selling.full(stay.rooms())
-                .map(MakeDraft::soldOut)
-                .orElseGet(
-                        () ->
-                                NightsPacked.before(
-                                        new ReservationDrafted(key, this, selling.prices()),
-                                        state));
-    }
-
-    private static Outcome<Hotels> soldOut(Offer night) {
-        return Outcome.answered(
-                Answer.rejected(
-                        HotelRejection.SOLD_OUT,
-                        out -> {
-                            out.text("date", night.night().id().date().toString());
-                            out.number("rooms_left", night.shown());
-                        }));
+        ReservationDrafted drafted = new ReservationDrafted(key, this, selling.prices());
+        List<Tax> taxes = state.terms(hotel.get().id()).taxes();
+        return NightsPacked.before(
+                taxes.isEmpty() ? drafted : new StayEvent.DraftedWithTaxes(drafted, taxes), state);
     }
 }

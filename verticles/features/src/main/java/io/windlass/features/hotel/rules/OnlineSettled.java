@@ -58,8 +58,8 @@ record OnlineSettled(SettleOnline cause, long total, Online online)
 
     private Reservation after(Reservation now, Moment moment) {
         return switch (cause.outcome().news()) {
-            case OPENED -> now.with(Status.PENDING, now.money().opened());
-            case PAID -> now.with(Status.PAID, now.money().paidAt(moment.sequence()));
+            case OPENED -> now.with(Status.PENDING, now.money().opened(true));
+            case PAID -> now.with(Status.PAID, now.money().paidAt(moment.sequence()).opened(true));
             default -> now.with(Status.DRAFT, now.money());
         };
     }
@@ -93,7 +93,7 @@ record OnlineSettled(SettleOnline cause, long total, Online online)
         return page(
                 state,
                 now.id(),
-                state.money(now.id()).format(now.total()),
+                state.money(now.id()).format(state.total(now)),
                 now.money().online(),
                 moment.position(now.money().paid()));
     }

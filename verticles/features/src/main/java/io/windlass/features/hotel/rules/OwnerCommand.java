@@ -9,7 +9,9 @@ import io.windlass.features.hotel.state.Stay;
 import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
@@ -37,7 +39,12 @@ public sealed interface OwnerCommand extends HotelCommand {
      */
     @Message(value = 0x0601, format = 2)
     record PutHotel(Hotel.Id id, Hotel.Profile profile, Denomination money, int accountPartition)
-            implements OwnerCommand {
+            implements OwnerCommand, Edit<Hotels> {
+        @Override
+        public Optional<Document> edited(Hotels state) {
+            return new CatalogueCommand.DeleteHotel(id).edited(state);
+        }
+
         @Override
         public boolean isOpening() {
             return true;
@@ -53,6 +60,9 @@ public sealed interface OwnerCommand extends HotelCommand {
             if (!before.get().money().equals(money)) {
                 return Outcome.refused(HotelRejection.HOTEL_EXISTS_DIFFERENT);
             }
+            if (state.terms(id).isDeleted()) {
+                return Outcome.logged(new CatalogueEvent.HotelRestored(this));
+            }
             return before.get().profile().equals(profile)
                     ? Outcome.answered(Answer.done(before.get().told()))
                     : Outcome.logged(new OwnerEvent.HotelPut(this, before.get().number(), false));
@@ -61,7 +71,12 @@ public sealed interface OwnerCommand extends HotelCommand {
 
     /** Changes a hotel, and keeps the members that its request has left out. */
     @Message(value = 0x060F, format = 3)
-    record ChangeHotel(PutHotel put, List<String> kept) implements OwnerCommand {
+    record ChangeHotel(PutHotel put, List<String> kept) implements OwnerCommand, Edit<Hotels> {
+        @Override
+        public Optional<Document> edited(Hotels state) {
+            return put.edited(state);
+        }
+
         @Override
         public boolean isOpening() {
             return true;
@@ -70,7 +85,7 @@ public sealed interface OwnerCommand extends HotelCommand {
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
             Hotel.Profile given = put.profile;
-            Hotel.Profile before = state.hotels.find(put.id).map(Hotel::profile).orElse(given);
+            Hotel.Profile before = state.hotel(put.id).map(Hotel::profile).orElse(given);
             Hotel.Profile merged =
                     new Hotel.Profile(
                             given.name(),
@@ -90,8 +105,13 @@ public sealed interface OwnerCommand extends HotelCommand {
             RoomType.Description description,
             @Property(value = "The price of a night.", example = "120.00", type = AmountType.class)
                     String rate)
-            implements OwnerCommand {
+            implements OwnerCommand, Edit<Hotels> {
         private static final int TYPES_MAX = 200;
+
+        @Override
+        public Optional<Document> edited(Hotels state) {
+            return new CatalogueCommand.DeleteRoomType(id).edited(state);
+        }
 
         @Override
         public boolean isOpening() {
@@ -100,7 +120,7 @@ public sealed interface OwnerCommand extends HotelCommand {
 
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
-            Optional<Hotel> hotel = state.hotels.find(id.hotel());
+            Optional<Hotel> hotel = state.hotel(id.hotel());
             if (hotel.isEmpty()) {
                 return Outcome.refused(HotelRejection.HOTEL_NOT_FOUND);
             }
@@ -109,7 +129,8 @@ public sealed interface OwnerCommand extends HotelCommand {
                 return Outcome.answered(bad.why());
             }
             Optional<RoomType> before = state.roomTypes.find(id);
-            if (before.isEmpty() && hotel.get().roomTypes() >= TYPES_MAX) {
+            boolean isNew = before.isEmpty() || before.get().isDeleted();
+            if (isNew && hotel.get().roomTypes() >= TYPES_MAX) {
                 return Outcome.refused(HotelRejection.ROOM_TYPES_EXHAUSTED);
             }
             long price = ((Read.Good<Long>) units).value();
@@ -119,8 +140,7 @@ public sealed interface OwnerCommand extends HotelCommand {
             String shown = hotel.get().money().format(price);
             return before.equals(Optional.of(after))
                     ? Outcome.answered(Answer.done(new RoomType.Told(id, description, shown)))
-                    : Outcome.logged(
-                            new OwnerEvent.RoomTypePut(this, after, shown, before.isEmpty()));
+                    : Outcome.logged(new OwnerEvent.RoomTypePut(this, after, shown, isNew));
         }
     }
 
@@ -136,7 +156,7 @@ public sealed interface OwnerCommand extends HotelCommand {
 
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
-            Optional<Hotel> hotel = state.hotels.find(id);
+            Optional<Hotel> hotel = state.hotel(id);
             if (hotel.isEmpty()) {
                 return Outcome.refused(HotelRejection.HOTEL_NOT_FOUND);
             }
@@ -149,7 +169,7 @@ public sealed interface OwnerCommand extends HotelCommand {
                 if (wrong.isPresent()) {
                     return Outcome.answered(wrong.get());
                 }
-                if (!state.roomTypes.contains(change.type(id))) {
+                if (state.roomType(change.type(id)).isEmpty()) {
                     return Outcome.answered(
                             Answer.rejected(
                                     HotelRejection.ROOM_TYPE_NOT_FOUND,
@@ -170,20 +190,15 @@ public sealed interface OwnerCommand extends HotelCommand {
             implements OwnerCommand {
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
-            if (!state.hotels.contains(id.hotel())) {
-                return Outcome.refused(HotelRejection.HOTEL_NOT_FOUND);
-            }
-            if (!state.roomTypes.contains(id)) {
-                return Outcome.refused(HotelRejection.ROOM_TYPE_NOT_FOUND);
+            if (state.roomType(id).isEmpty()) {
+                return Outcome.refused(state.missing(id));
             }
             Optional<Malformed> wrong = Stay.wrong("to", from, to, NIGHTS_MAX);
             if (wrong.isPresent()) {
                 return Outcome.answered(wrong.get());
             }
-            long nights =
-                    from.datesUntil(to)
-                            .filter(day -> !Stay.isPast(day, moment.timeNanos()))
-                            .count();
+            LocalDate today = state.hotel(id.hotel()).orElseThrow().today(moment.timeNanos());
+            long nights = from.datesUntil(to).filter(day -> !day.isBefore(today)).count();
             return nights == 0
                     ? Outcome.answered(Answer.done(new OwnerEvent.Changed(id.hotel(), 0)))
                     : NightsPacked.before(new OwnerEvent.InventoryReset(this, (int) nights), state);
@@ -196,16 +211,20 @@ public sealed interface OwnerCommand extends HotelCommand {
             Hotel.Id id,
             @Property(value = "The price steps; the highest one reached applies.", max = 20)
                     List<PriceStep> steps)
-            implements OwnerCommand {
+            implements OwnerCommand, Edit<Hotels> {
+        @Override
+        public Optional<Document> edited(Hotels state) {
+            return state.hotel(id).map(hotel -> new OwnerEvent.Prices(id, hotel.steps()));
+        }
 
         @Override
         public boolean isOpening() {
-            return true;
+            return !steps.isEmpty();
         }
 
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
-            Optional<Hotel> hotel = state.hotels.find(id);
+            Optional<Hotel> hotel = state.hotel(id);
             if (hotel.isEmpty()) {
                 return Outcome.refused(HotelRejection.HOTEL_NOT_FOUND);
             }

@@ -85,7 +85,7 @@ public sealed interface OwnerEvent extends HotelEvent {
             state.roomTypes.put(after);
             if (isNew) {
                 Hotel hotel = state.hotels.find(after.id().hotel()).orElseThrow();
-                state.hotels.put(hotel.withRoomType());
+                state.hotels.put(hotel.withRoomTypes(1));
             }
         }
 

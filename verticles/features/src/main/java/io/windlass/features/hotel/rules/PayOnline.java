@@ -37,13 +37,11 @@ public record PayOnline(
             return known.get();
         }
         Reservation now = state.reservations.find(id).orElseThrow();
-        int attempt = now.total() == 0 ? 0 : now.money().attempts() + 1;
+        long total = state.total(now);
+        int attempt = total == 0 ? 0 : now.money().attempts() + 1;
         return PaymentOrder.refusal(state.channels(), place(moment))
                 .<Outcome<Hotels>>map(Outcome::answered)
-                .orElseGet(
-                        () ->
-                                Outcome.logged(
-                                        new ReservationPayingOnline(this, now.total(), attempt)));
+                .orElseGet(() -> Outcome.logged(new ReservationPayingOnline(this, total, attempt)));
     }
 
     public int place(Moment moment) {

@@ -39,10 +39,11 @@ public record PayReservation(Reservation.Id id, String accountId, int partition)
             return Outcome.answered(HotelDocuments.ownAccount());
         }
         int place = partition == 0 ? moment.partition() : partition;
-        int attempt = now.total() == 0 ? 0 : now.money().attempts() + 1;
+        long total = state.total(now);
+        int attempt = total == 0 ? 0 : now.money().attempts() + 1;
         return TransferOrder.refusal(state.channels(), place)
                 .<Outcome<Hotels>>map(Outcome::answered)
-                .orElseGet(() -> Outcome.logged(new ReservationPaying(this, now.total(), attempt)));
+                .orElseGet(() -> Outcome.logged(new ReservationPaying(this, total, attempt)));
     }
 
     /** Another account cannot pay a second time, so any request gets the outcome of the first. */

@@ -21,17 +21,17 @@ final class Payable {
             return refused(HotelRejection.RESERVATION_NOT_FOUND);
         }
         Reservation now = found.get();
-        boolean isGiven = now.total() == 0 && now.status() == Status.PAID;
+        boolean isGiven =
+                now.status().isPaid() && (now.money().attempts() == 0 || state.total(now) == 0);
         if (now.hasPage()) {
             return Optional.of(Outcome.answered(OnlineSettled.waiting(state, now, moment)));
         }
         if (now.status() == Status.PENDING || isGiven) {
             return Optional.of(new Outcome.Recalled<>(now.money().paid()));
         }
-        if (now.status() == Status.PAID) {
+        if (now.status().isPaid()) {
             return Optional.of(
-                    Outcome.answered(
-                            Answer.done(HotelDocuments.paid(now, state.money(id), moment))));
+                    Outcome.answered(Answer.done(HotelDocuments.paid(now, state, moment))));
         }
         if (now.status() == Status.CANCELLED) {
             return refused(HotelRejection.ALREADY_CANCELLED);

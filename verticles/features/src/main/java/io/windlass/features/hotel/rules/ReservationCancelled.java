@@ -45,7 +45,7 @@ record ReservationCancelled(CancelReservation cause, long refund) implements Hot
 
     /** Orders the refund of a card payment. One that was still pending is refunded in full. */
     private void giveBack(Hotels state, Moment moment, Reservation before, Reservation after) {
-        long amount = before.status() == Status.PENDING ? before.total() : refund;
+        long amount = before.status() == Status.PENDING ? state.total(before) : refund;
         if (amount > 0) {
             int attempt = before.money().online().attempt();
             PaymentOrder.end(

@@ -8,6 +8,7 @@ import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Reservation.Status;
 import io.windlass.features.hotel.state.RoomType;
 import io.windlass.features.hotel.state.Stay;
+import io.windlass.features.hotel.state.Tax;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
@@ -50,19 +51,33 @@ record ReservationDrafted(Optional<CommandId> key, MakeDraft draft, List<Reserva
 
     @Override
     public Answer answer(Hotels state, Moment moment) {
+        return answer(state, List.of(), moment);
+    }
+
+    Answer answer(Hotels state, List<Tax> taxes, Moment moment) {
         Reservation.Id id = id(state, moment);
-        long total = Reservation.total(nights, draft.stay().rooms());
         return Answer.created(
-                HotelDocuments.draft(id, total, nights, end(moment), state.money(id), moment));
+                HotelDocuments.draft(
+                        id,
+                        taxes,
+                        draft.stay().rooms(),
+                        nights,
+                        end(moment),
+                        state.money(id),
+                        moment));
     }
 
     @Override
     public Command<Hotels> cause(Hotels state) {
+        return cause();
+    }
+
+    Command<Hotels> cause() {
         return key.<Command<Hotels>>map(id -> new MakeDraftOnce(id, draft)).orElse(draft);
     }
 
     /** A restored node gives out sequences again, so format 3 mixes the time into the id. */
-    private Reservation.Id id(Hotels state, Moment moment) {
+    Reservation.Id id(Hotels state, Moment moment) {
         long sequence = moment.sequence();
         long number =
                 state.nights.wasPacking(sequence)

@@ -1,14 +1,18 @@
 package io.windlass.features.hotel.rules;
 
+import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.payment.rules.PaymentOrder;
 import io.windlass.features.payment.state.PaymentOutcome;
+import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelCommand;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+import java.util.Optional;
 
 /** Receives the outcome of a card payment. */
 @Message(value = SettleOnline.NUMBER, format = 2)
@@ -23,8 +27,26 @@ record SettleOnline(Arrival arrival, PaymentOutcome outcome)
 
     @Override
     public Outcome<Hotels> decideNext(Hotels state, Moment moment) {
+        if (SettleReservation.movement(outcome.subject()).isPresent()) {
+            return Outcome.logged(MovementEvent.CardMovementSettled.of(this, state.folio(id())));
+        }
         Reservation now = state.reservations.find(id()).orElseThrow();
-        return Outcome.logged(new OnlineSettled(this, now.total(), now.money().online()));
+        long total = state.total(now);
+        OnlineSettled settled = new OnlineSettled(this, total, now.money().online());
+        boolean isUnpaid =
+                now.status() == Reservation.Status.PENDING
+                        && outcome.news() == PaymentOutcome.News.ENDED;
+        Optional<Folio.Successor> next =
+                state.folio(id())
+                        .successor()
+                        .filter(one -> isUnpaid && one.attempt() == now.money().online().attempt());
+        if (next.isEmpty()) {
+            return Outcome.logged(settled);
+        }
+        TransferOrder.Party account = next.get().account();
+        PayReservation pay = new PayReservation(id(), account.accountId(), account.partition());
+        return new Outcome.Logged<>(
+                List.of(settled, new ReservationPaying(pay, total, now.money().attempts() + 1)));
     }
 
     /** The reply address of a reservation. */

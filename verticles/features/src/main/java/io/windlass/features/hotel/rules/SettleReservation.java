@@ -9,6 +9,8 @@ import io.windlass.kernel.channel.ChannelCommand;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Receives the wallet's outcome of a payment or a refund. */
 @Message(value = SettleReservation.NUMBER, format = 2)
@@ -23,9 +25,12 @@ record SettleReservation(Arrival arrival, TransferOutcome outcome)
 
     @Override
     public Outcome<Hotels> decideNext(Hotels state, Moment moment) {
+        if (movement(outcome.subject()).isPresent()) {
+            return Outcome.logged(MovementEvent.WalletMovementSettled.of(this, state.folio(id())));
+        }
         Reservation now = state.reservations.find(id()).orElseThrow();
         boolean isRefund = now.status() == Status.CANCELLED;
-        long amount = isRefund ? now.money().refund() : now.total();
+        long amount = isRefund ? now.money().refund() : state.total(now);
         return Outcome.logged(
                 new ReservationSettled(this, isRefund, amount, now.money().attempts()));
     }
@@ -35,6 +40,16 @@ record SettleReservation(Arrival arrival, TransferOutcome outcome)
         return id.tenant() + " " + id.reservationId();
     }
 
+    /** The subject of the order for a {@link Movement}: a further space, and its number. */
+    static String subject(Reservation.Id id, int movement) {
+        return subject(id) + " " + movement;
+    }
+
+    /** The number of the movement in a subject. */
+    static Optional<Integer> movement(String subject) {
+        return Stream.of(subject.split(" ", -1)).skip(2).findFirst().map(Integer::valueOf);
+    }
+
     /** The reservation of the outcome. */
     Reservation.Id id() {
         return id(outcome.subject());
@@ -42,8 +57,7 @@ record SettleReservation(Arrival arrival, TransferOutcome outcome)
 
     /** The reservation of a {@link #subject}. */
     static Reservation.Id id(String subject) {
-        int blank = subject.indexOf(' ');
-        return new Reservation.Id(
-                Integer.parseInt(subject.substring(0, blank)), subject.substring(blank + 1));
+        String[] words = subject.split(" ", -1);
+        return new Reservation.Id(Integer.parseInt(words[0]), words[1]);
     }
 }

@@ -36,11 +36,23 @@ public record Booking(
         @Property(value = "The state of that refund.", omitted = true)
                 Optional<Aftermath.RefundStatus> refundStatus,
         @Property(value = "The state of a charge that the guest's bank has taken.", omitted = true)
-                Optional<Aftermath.ChargeStatus> chargeStatus)
+                Optional<Aftermath.ChargeStatus> chargeStatus,
+        Tax.Lines lines,
+        @Property(
+                        value = "All payments and refunds, once a change has moved money.",
+                        omitted = true)
+                Optional<List<Movement.Shown>> movements,
+        @Property(
+                        value = "The stay that replaces this one when its difference is paid.",
+                        omitted = true)
+                Optional<Stay> pendingChange)
         implements RecordDocument {
     public static Booking of(Reservation one, Hotels state) {
         Denomination money = state.money(one.id());
         Aftermath aftermath = state.aftermath(one.id());
+        Folio folio = state.folio(one.id());
+        boolean isInParts = folio.hasMovements();
+        long refund = isInParts ? folio.refunded().amount() : one.money().refund();
         boolean isDraft = one.status() == Status.DRAFT;
         boolean isTransfer = one.money().attempts() > 0 && !one.isOnline();
         boolean isCancelled = one.status() == Status.CANCELLED;
@@ -48,7 +60,7 @@ public record Booking(
                 one.id(),
                 one.status(),
                 one.stay(),
-                money.format(one.total()),
+                money.format(Tax.total(folio.taxes(), one.nights(), one.stay().rooms())),
                 money.code(),
                 HotelDocuments.rates(one.nights(), money),
                 isDraft ? Optional.of(Timestamps.format(one.heldUntilNanos())) : Optional.empty(),
@@ -56,9 +68,17 @@ public record Booking(
                 one.isOnline()
                         ? Optional.of(one.id().transaction(one.money().online().attempt()))
                         : Optional.empty(),
-                isCancelled ? Optional.of(money.format(one.money().refund())) : Optional.empty(),
-                aftermath.refundOf(one),
+                isCancelled ? Optional.of(money.format(refund)) : Optional.empty(),
+                isInParts
+                        ? Optional.of(folio.refunded().status()).filter(any -> refund > 0)
+                        : aftermath.refundOf(one),
                 Optional.of(aftermath.charge())
-                        .filter(charge -> charge != Aftermath.ChargeStatus.PAID));
+                        .filter(charge -> charge != Aftermath.ChargeStatus.PAID),
+                Tax.lines(folio.taxes(), one.nights(), one.stay().rooms(), money),
+                isInParts
+                        ? Optional.of(
+                                folio.movements().stream().map(each -> each.shown(money)).toList())
+                        : Optional.empty(),
+                folio.pending().map(change -> change.target().stay()));
     }
 }

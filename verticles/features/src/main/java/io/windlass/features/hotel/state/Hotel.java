@@ -7,6 +7,9 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Tenant;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 
 /**
@@ -114,7 +117,13 @@ public record Hotel(
         return new Hotel(id, number, profile, money, accountPartition, roomTypes, others);
     }
 
-    public Hotel withRoomType() {
-        return new Hotel(id, number, profile, money, accountPartition, roomTypes + 1, steps);
+    public Hotel withRoomTypes(int more) {
+        return new Hotel(id, number, profile, money, accountPartition, roomTypes + more, steps);
+    }
+
+    /** The date at the hotel. For decisions only: the rules of time zones differ between JDKs. */
+    public LocalDate today(long nowNanos) {
+        return LocalDate.ofInstant(
+                Instant.EPOCH.plusNanos(nowNanos), ZoneId.of(profile.timeZone()));
     }
 }

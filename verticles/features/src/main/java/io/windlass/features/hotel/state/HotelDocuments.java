@@ -3,9 +3,13 @@ package io.windlass.features.hotel.state;
 import io.windlass.base.wire.Timestamps;
 import io.windlass.features.hotel.state.Reservation.Price;
 import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.TransferOutcome;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
@@ -36,7 +40,8 @@ public final class HotelDocuments {
             @Property("The price of each night.") List<NightRate> nights,
             @Property(value = "The expiry of the hold.", example = "2027-02-01T12:00:00Z")
                     String heldUntil,
-            @Property(value = "The log position.", example = "1:18") String position)
+            @Property(value = "The log position.", example = "1:18") String position,
+            Tax.Lines lines)
             implements RecordDocument {}
 
     /** The answer to a payment. */
@@ -60,19 +65,116 @@ public final class HotelDocuments {
             @Property(value = "The log position.", example = "1:19") String position)
             implements RecordDocument {}
 
+    /** The answer to a change. */
+    public record ChangedStay(
+            Reservation.Id id,
+            @Property(
+                            value = "CHANGED, or PENDING until the difference is paid.",
+                            example = "CHANGED")
+                    String status,
+            @Property(
+                            value = "The price after the change.",
+                            example = "450.00",
+                            type = AmountType.class)
+                    String total,
+            @Property(value = "The rise of the price; negative if it falls.", example = "-120.00")
+                    String difference,
+            @Property(
+                            value = "The payment at the provider.",
+                            example = "h1:1k9x-c1",
+                            omitted = true)
+                    Optional<String> paymentId,
+            @Property(
+                            value = "The URL of the checkout page.",
+                            example = "http://localhost:8080/sandbox/checkout/0-17",
+                            omitted = true)
+                    Optional<String> checkoutUrl)
+            implements RecordDocument {
+        /** The answer for a change that needs no payment. */
+        public static Answer free(Hotels state, Reservation.Id id, long total, long difference) {
+            Denomination money = state.money(id);
+            return Answer.done(
+                    new ChangedStay(
+                            id,
+                            "CHANGED",
+                            money.format(total),
+                            money.format(difference),
+                            Optional.empty(),
+                            Optional.empty()));
+        }
+
+        /**
+         * The answer for the change that {@code payment} is for; a card is paid at {@code page}.
+         */
+        public static Answer paidBy(
+                Hotels state, Reservation.Id id, Movement payment, Reservation.Online page) {
+            if (payment.progress().refusal() != 0) {
+                return Answer.rejected(refusal(payment));
+            }
+            Denomination money = state.money(id);
+            boolean isPending =
+                    payment.state() == Movement.State.ORDERED
+                            || payment.state() == Movement.State.PENDING;
+            return new Answer.Accepted(
+                    isPending ? Answer.Success.PENDING : Answer.Success.DONE,
+                    new ChangedStay(
+                            id,
+                            isPending ? "PENDING" : "CHANGED",
+                            money.format(payment.change().total()),
+                            money.format(payment.amount()),
+                            Optional.of(payment.progress().reference())
+                                    .filter(any -> payment.isByCard()),
+                            isPending && payment.isByCard()
+                                    ? Optional.of(state.page(page))
+                                    : Optional.empty()));
+        }
+
+        private static Rejection refusal(Movement payment) {
+            int number = payment.progress().refusal();
+            Optional<Rejection> known =
+                    payment.isByCard()
+                            ? new PaymentOutcome("", PaymentOutcome.News.REFUSED, number, 0)
+                                    .rejection()
+                            : new TransferOutcome("", number, 0, 0, 0).rejection();
+            return known.orElse(HotelRejection.CHANGE_NOT_PAID);
+        }
+    }
+
+    /** The answer to an action of the front desk. */
+    public record Attendance(Reservation.Id id, @Property("The status.") Status status)
+            implements RecordDocument {}
+
+    /** The answer to a request that repeats refused refunds. */
+    public record RepeatedRefund(
+            Reservation.Id id,
+            @Property(
+                            value = "The sum of the refunds that are on their way again.",
+                            example = "450.00",
+                            type = AmountType.class)
+                    String refund)
+            implements RecordDocument {}
+
     /** The answer to a cancellation. */
     public record Cancellation(
             Reservation.Id id,
             @Property("The status.") Status status,
             @Property(value = "The refund.", example = "450.00", type = AmountType.class)
                     String refund,
-            @Property(
-                            value = "The state of a refund by card that has not succeeded.",
-                            omitted = true)
+            @Property(value = "The state of a refund that has not succeeded.", omitted = true)
                     Optional<Aftermath.RefundStatus> refundStatus)
             implements RecordDocument {
         public Cancellation(Reservation.Id id, Status status, String refund) {
             this(id, status, refund, Optional.empty());
+        }
+
+        /** The answer for a cancellation with movements. */
+        public static Cancellation of(Hotels state, Reservation.Id id, Folio.Refunded refund) {
+            return new Cancellation(
+                    id,
+                    Status.CANCELLED,
+                    state.money(id).format(refund.amount()),
+                    Optional.of(refund.status())
+                            .filter(known -> known != Aftermath.RefundStatus.SUCCEEDED));
         }
 
         /** The answer for a cancellation whose refund is booked. */
@@ -91,7 +193,8 @@ public final class HotelDocuments {
 
     public static Draft draft(
             Reservation.Id id,
-            long total,
+            List<Tax> taxes,
+            int rooms,
             List<Price> nights,
             long endNanos,
             Denomination money,
@@ -99,26 +202,28 @@ public final class HotelDocuments {
         return new Draft(
                 id,
                 Status.DRAFT,
-                money.format(total),
+                money.format(Tax.total(taxes, nights, rooms)),
                 money.code(),
                 rates(nights, money),
                 Timestamps.format(endNanos),
-                moment.position());
+                moment.position(),
+                Tax.lines(taxes, nights, rooms, money));
     }
 
-    static List<NightRate> rates(List<Price> nights, Denomination money) {
+    public static List<NightRate> rates(List<Price> nights, Denomination money) {
         return nights.stream()
                 .map(night -> new NightRate(night.date(), money.format(night.rate())))
                 .toList();
     }
 
     /** The answer for a paid reservation. */
-    public static Payment paid(Reservation now, Denomination money, Moment moment) {
+    public static Payment paid(Reservation now, Hotels state, Moment moment) {
+        String total = state.money(now.id()).format(state.total(now));
         if (now.isOnline()) {
             return online(
                     now.id(),
                     Status.PAID,
-                    money.format(now.total()),
+                    total,
                     now.money().online().attempt(),
                     "",
                     moment.position(now.money().paid()));
@@ -126,7 +231,7 @@ public final class HotelDocuments {
         return payment(
                 now.id(),
                 Status.PAID,
-                money.format(now.total()),
+                total,
                 now.money().attempts(),
                 moment.position(now.money().paid()));
     }

@@ -1,5 +1,6 @@
 package io.windlass.features.hotel.state;
 
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.effect.Retry;
 
@@ -31,7 +32,24 @@ public enum HotelRejection implements Rejection {
     PAYMENT_PENDING(1_610, 409, Retry.LATER, "The payment is in progress: try again"),
     /** The provider takes no refund of a disputed charge. */
     CHARGE_DISPUTED(
-            1_611, 409, Retry.LATER, "The charge is disputed: cancel when the dispute has ended");
+            1_611, 409, Retry.LATER, "The charge is disputed: cancel when the dispute has ended"),
+    /** The action does not fit the status, which the member {@code reservation_status} names. */
+    WRONG_STATUS(1_612, 409, Retry.NEVER, "The status of the reservation does not allow this"),
+    /** The day of arrival lies ahead. */
+    STAY_NOT_BEGUN(1_613, 409, Retry.LATER, "The day of arrival has not come at the hotel"),
+    /** The day of departure is past. */
+    STAY_ENDED(1_614, 409, Retry.NEVER, "The day of departure is past at the hotel"),
+    /** The total differs from the one that the request expects. */
+    PRICE_CHANGED(1_615, 409, Retry.NEVER, "The total is not the expected one"),
+    /** The folio is full. */
+    TOO_MANY_CHANGES(
+            1_616,
+            409,
+            Retry.NEVER,
+            "The reservation has 20 payments and refunds: its price cannot change"),
+    /** The card payment of a change ended without a charge. */
+    CHANGE_NOT_PAID(
+            1_617, 422, Retry.NEW_ID, "The change was not paid, and the reservation is as it was");
 
     private final Terms terms;
 
@@ -42,5 +60,10 @@ public enum HotelRejection implements Rejection {
     @Override
     public Terms terms() {
         return terms;
+    }
+
+    /** The refusal of an action on a reservation that has another status. */
+    public static Answer wrongStatus(Reservation.Status status) {
+        return Answer.rejected(WRONG_STATUS, out -> out.text("reservation_status", status.word()));
     }
 }

@@ -10,6 +10,7 @@ import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.ArchiveState;
 import io.windlass.kernel.record.ArchiveTables;
 import io.windlass.kernel.record.DecidedIds;
+import io.windlass.kernel.record.GroupIndex;
 import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
@@ -20,6 +21,9 @@ import io.windlass.kernel.table.TableSource;
 import io.windlass.kernel.webhook.WebhookOutbox;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** The hotels of one partition. */
@@ -31,6 +35,7 @@ public final class Hotels implements ChannelState, ArchiveState {
     public static final ArchiveTables ARCHIVE = new ArchiveTables("hotel", SYSTEM);
 
     private static final RowType<DecidedId> KEYS = DecidedId.rows("reservation-keys");
+    private static final RowType<DecidedId> CHANGES = DecidedId.rows("reservation-change-ids");
 
     public static final List<RowType<?>> TABLES =
             Stream.<List<? extends RowType<?>>>of(
@@ -44,7 +49,7 @@ public final class Hotels implements ChannelState, ArchiveState {
                             CHANNELS.all(),
                             ARCHIVE.all(),
                             Nights.TABLES,
-                            List.of(Aftermath.ROWS))
+                            List.of(Aftermath.ROWS, HotelTerms.ROWS, Folio.ROWS, CHANGES))
                     .<RowType<?>>flatMap(List::stream)
                     .toList();
 
@@ -69,6 +74,21 @@ public final class Hotels implements ChannelState, ArchiveState {
     public final Records<Reservation.Id, Aftermath> aftermaths;
     public final RefusedRefunds refused = new RefusedRefunds();
     public final DecidedIds keys;
+    public final DecidedIds changes;
+    public final Records<Hotel.Id, HotelTerms> terms;
+    public final Records<Reservation.Id, Folio> folios;
+    public final GuestIndex byEmail;
+    public final GuestIndex byAccount;
+
+    /** Rows by the time of the node's work on them, in the group 0. */
+    public final GroupIndex<Reservation> byRelease;
+
+    public final GroupIndex<Folio> foliosByRelease;
+    public final GroupIndex<Folio> foliosByRetry;
+
+    /** The folios with a refused refund, by tenant. */
+    public final GroupIndex<Folio> stuckFolios;
+
     private final RecordArchive archive;
     private final Channels channels;
     private final PaymentSettings settings;
@@ -91,8 +111,25 @@ public final class Hotels implements ChannelState, ArchiveState {
         this.keys = new DecidedIds(source, KEYS);
         this.channels = CHANNELS.in(source);
         this.aftermaths = Aftermath.ROWS.in(source);
+        this.changes = new DecidedIds(source, CHANGES);
+        this.terms = HotelTerms.ROWS.in(source);
+        this.folios = Folio.ROWS.in(source);
+        this.byRelease = scheduled(reservations, Reservation::releaseNanos);
+        this.foliosByRelease = scheduled(folios, one -> one.schedule().releaseNanos());
+        this.foliosByRetry = scheduled(folios, one -> one.schedule().retryNanos());
+        this.stuckFolios =
+                new GroupIndex<>(
+                        folios,
+                        one -> one.schedule().isStuck() ? one.id().tenant() : GroupIndex.NONE,
+                        one -> 0);
         // The order is a disk format.
-        archive.add(reservations, kept, Hotels::hasEnded).with(aftermaths);
+        this.byEmail =
+                new GuestIndex(
+                        reservations,
+                        archive,
+                        one -> one.stay().guest().email().orElse("").toLowerCase(Locale.ROOT));
+        this.byAccount = new GuestIndex(reservations, archive, one -> one.money().accountId());
+        archive.add(reservations, kept, this::isFinished).with(aftermaths).with(folios);
         archive.add(
                 nights.blocks, 0, (block, now) -> Stay.isPast(block.id().end().minusDays(1), now));
     }
@@ -109,6 +146,45 @@ public final class Hotels implements ChannelState, ArchiveState {
 
     public Offer offer(Hotel hotel, RoomType type, LocalDate date) {
         return new Offer(hotel, type, nights.between(type.number(), date, date.plusDays(1)).get(0));
+    }
+
+    /** A hotel that is not deleted. */
+    public Optional<Hotel> hotel(Hotel.Id id) {
+        return hotels.find(id).filter(any -> !terms(id).isDeleted());
+    }
+
+    /** A room type that is not deleted, of a hotel that is not. */
+    public Optional<RoomType> roomType(RoomType.Id id) {
+        return roomTypes
+                .find(id)
+                .filter(type -> !type.isDeleted() && !terms(id.hotel()).isDeleted());
+    }
+
+    /** The rejection of a request for a room type that {@link #roomType} does not find. */
+    public HotelRejection missing(RoomType.Id id) {
+        return hotel(id.hotel()).isEmpty()
+                ? HotelRejection.HOTEL_NOT_FOUND
+                : HotelRejection.ROOM_TYPE_NOT_FOUND;
+    }
+
+    public HotelTerms terms(Hotel.Id id) {
+        Optional<HotelTerms> found = terms.count() == 0 ? Optional.empty() : terms.find(id);
+        return found.orElseGet(() -> new HotelTerms(id, false, List.of()));
+    }
+
+    public Folio folio(Reservation.Id id) {
+        return folios.find(id).orElseGet(() -> Folio.of(id, List.of()));
+    }
+
+    /** The price of a reservation with its taxes and fees, in minor units. */
+    public long total(Reservation one) {
+        return Tax.total(folio(one.id()).taxes(), one.nights(), one.stay().rooms());
+    }
+
+    /** Whether the guest's bank holds a payment of a reservation. */
+    public boolean isDisputed(Reservation.Id id) {
+        return aftermath(id).charge() == Aftermath.ChargeStatus.DISPUTED
+                || folio(id).has(Movement.State.DISPUTED);
     }
 
     /** The currency of a reservation's hotel, which never changes. */
@@ -150,10 +226,22 @@ public final class Hotels implements ChannelState, ArchiveState {
         return settings.page(online.token(), online.isStripe());
     }
 
+    private static <R> GroupIndex<R> scheduled(Records<?, R> records, ToLongFunction<R> time) {
+        return new GroupIndex<>(
+                records, one -> time.applyAsLong(one) == NEVER ? GroupIndex.NONE : 0, time);
+    }
+
+    private boolean isFinished(Reservation one, long nowNanos) {
+        return hasEnded(one, nowNanos)
+                && one.releaseNanos() == NEVER
+                && folio(one.id()).isSettled();
+    }
+
     /** Whether a stay is over or cancelled, and no refund is under way or refused. */
     private static boolean hasEnded(Reservation one, long nowNanos) {
         return switch (one.status()) {
-            case PAID -> Stay.isPast(one.stay().checkOut(), nowNanos);
+            case PAID, CHECKED_IN -> Stay.isPast(one.stay().checkOut(), nowNanos);
+            case CHECKED_OUT, NO_SHOW -> true;
             case CANCELLED ->
                     one.money().giving() == Reservation.Giving.NOTHING
                             || one.money().giving() == Reservation.Giving.DONE;

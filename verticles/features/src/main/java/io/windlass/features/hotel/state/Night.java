@@ -38,7 +38,7 @@ public record Night(Id id, int taken, Terms terms) {
                 new Terms(Optional.empty(), Optional.empty(), 1, false, false, false);
     }
 
-    Night plus(int rooms) {
+    public Night plus(int rooms) {
         return new Night(id, taken + rooms, terms);
     }
 

@@ -13,7 +13,7 @@ public record Offer(Hotel hotel, RoomType type, Night night) {
     }
 
     /** The rooms left to sell; negative if the capacity was cut below the bookings. */
-    int left() {
+    public int left() {
         int percent = PERCENT + hotel.profile().overbookingPercent();
         return rooms() * percent / PERCENT - night.taken();
     }

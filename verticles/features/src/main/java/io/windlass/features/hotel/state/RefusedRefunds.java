@@ -14,8 +14,10 @@ import java.util.stream.Stream;
  * the leader's memory, so a new leader begins each pause anew. Used on the partition's loop.
  */
 public final class RefusedRefunds implements RecordFollower<Reservation> {
-    private static final Retry.Plan PLAN =
+    /** The pauses between the attempts at a refund. */
+    public static final Retry.Plan PLAN =
             new Retry.Plan(1_000_000_000L, 600_000_000_000L, Integer.MAX_VALUE, Long.MAX_VALUE / 2);
+
     private static final long UNSCHEDULED = 0;
     private static final int ENTRY_BYTES = 96;
 

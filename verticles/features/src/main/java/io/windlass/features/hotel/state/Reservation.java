@@ -4,6 +4,7 @@ import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.hotel.state.Hotel.RefundStep;
 import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.PartitionKey;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
@@ -126,9 +127,9 @@ public record Reservation(
                     accountId, partition, attempts, amount, paid, cancelled, outcome, online);
         }
 
-        /** The state after the checkout page opened. */
-        public Money opened() {
-            Online open = new Online(online.attempt, online.token, online.isStripe, true);
+        /** The state after the card payment opened, or was withdrawn or released. */
+        public Money opened(boolean isOpen) {
+            Online open = new Online(online.attempt, online.token, online.isStripe, isOpen);
             return new Money(accountId, partition, attempts, refund, paid, cancelled, giving, open);
         }
     }
@@ -139,7 +140,7 @@ public record Reservation(
      * @param attempt the number of the payment attempt, from 1; 0 for none
      * @param token names the guest's page
      * @param isStripe whether the provider is Stripe
-     * @param isOpen whether the checkout page is open
+     * @param isOpen whether it was opened, and neither withdrawn nor released
      */
     public record Online(int attempt, String token, boolean isStripe, boolean isOpen) {
         public static final Online NONE = new Online(0, "", false, false);
@@ -179,7 +180,13 @@ public record Reservation(
         /** The reservation was cancelled. */
         CANCELLED(4),
         /** The draft was not paid in time. */
-        EXPIRED(5);
+        EXPIRED(5),
+        /** The guest has arrived. Only events of format 3 write this and the following. */
+        CHECKED_IN(6),
+        /** The guest has left. */
+        CHECKED_OUT(7),
+        /** The guest has not come. */
+        NO_SHOW(8);
 
         private final int code;
 
@@ -198,14 +205,47 @@ public record Reservation(
         }
 
         public boolean holdsRooms() {
-            return this == DRAFT || this == PENDING || this == PAID;
+            return this == DRAFT || this == PENDING || this == PAID || this == CHECKED_IN;
+        }
+
+        /** Whether it was paid and is not cancelled. */
+        public boolean isPaid() {
+            return this == PAID || this == CHECKED_IN || this == CHECKED_OUT || this == NO_SHOW;
         }
     }
 
-    public long total() {
-        return total(nights, stay.rooms());
+    /** The time from which the hotel may have its card money. */
+    public long endNanos() {
+        return switch (status) {
+            case PAID, CHECKED_IN -> Stay.endNanos(stay.checkOut());
+            case CHECKED_OUT, NO_SHOW -> 0;
+            case CANCELLED ->
+                    money.giving == Giving.OPEN || money.giving == Giving.REFUSED ? Retry.NEVER : 0;
+            default -> Retry.NEVER;
+        };
     }
 
+    /** The time at which the money of its first payment is released, if that is still to do. */
+    public long releaseNanos() {
+        return money.online.isOpen ? endNanos() : Retry.NEVER;
+    }
+
+    /** The reservation after a change. */
+    public Reservation with(int otherType, Stay otherStay, List<Price> otherNights) {
+        return new Reservation(
+                id,
+                number,
+                hotel,
+                otherType,
+                otherStay,
+                otherNights,
+                cancellation,
+                status,
+                heldUntilNanos,
+                money);
+    }
+
+    /** The price of rooms without taxes and fees. */
     public static long total(List<Price> nights, int rooms) {
         return nights.stream().mapToLong(Price::rate).sum() * rooms;
     }

@@ -1,6 +1,7 @@
 package io.windlass.features.hotel.state;
 
 import io.windlass.features.wallet.orders.AmountType;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.PartitionKey;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
@@ -11,7 +12,7 @@ import io.windlass.kernel.record.Tenant;
  * A type of room.
  *
  * @param number its number in the keys of nights
- * @param hotel the number of its hotel
+ * @param hotel the number of its hotel; negated once the type is deleted
  * @param rate the price of a night, minor units
  */
 public record RoomType(Id id, int number, int hotel, Description description, long rate) {
@@ -43,4 +44,16 @@ public record RoomType(Id id, int number, int hotel, Description description, lo
             @Property(value = "The price of a night.", example = "120.00", type = AmountType.class)
                     String rate)
             implements RecordDocument {}
+
+    public boolean isDeleted() {
+        return hotel < 0;
+    }
+
+    public RoomType deleted() {
+        return new RoomType(id, number, -hotel, description, rate);
+    }
+
+    public Told told(Denomination money) {
+        return new Told(id, description, money.format(rate));
+    }
 }

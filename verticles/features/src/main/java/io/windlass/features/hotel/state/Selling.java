@@ -1,9 +1,11 @@
 package io.windlass.features.hotel.state;
 
 import io.windlass.features.hotel.state.Night.Terms;
+import io.windlass.kernel.answer.Answer;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The current offers for the nights of a stay.
@@ -48,9 +50,35 @@ public record Selling(List<Offer> nights, Offer departure) {
         return Optional.of(new Rule(word, night.night().id().date()));
     }
 
-    /** The first night with fewer than {@code rooms} left. */
-    public Optional<Offer> full(int rooms) {
-        return nights.stream().filter(night -> night.left() < rooms).findFirst();
+    /** The refusal if a restriction applies, or one of the {@code needed} nights lacks rooms. */
+    public Optional<Answer> refusal(int rooms, Predicate<Offer> needed) {
+        return restriction()
+                .map(Selling::restricted)
+                .or(
+                        () ->
+                                nights.stream()
+                                        .filter(needed)
+                                        .filter(night -> night.left() < rooms)
+                                        .findFirst()
+                                        .map(Selling::soldOut));
+    }
+
+    private static Answer restricted(Rule rule) {
+        return Answer.rejected(
+                HotelRejection.RESTRICTED,
+                out -> {
+                    out.text("rule", rule.word());
+                    out.text("date", rule.date().toString());
+                });
+    }
+
+    private static Answer soldOut(Offer night) {
+        return Answer.rejected(
+                HotelRejection.SOLD_OUT,
+                out -> {
+                    out.text("date", night.night().id().date().toString());
+                    out.number("rooms_left", night.shown());
+                });
     }
 
     public List<Reservation.Price> prices() {

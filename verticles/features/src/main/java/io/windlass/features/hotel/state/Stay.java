@@ -42,9 +42,14 @@ public record Stay(
         return date.toEpochDay() < nowNanos / NANOS_PER_DAY - 1;
     }
 
-    /** Validates the dates. A check-in is refused once it is past in every time zone. */
-    public Optional<Malformed> wrong(long nowNanos) {
-        return isPast(checkIn, nowNanos)
+    /** The time at which a day has ended in the westernmost time zone, UTC-12. */
+    public static long endNanos(LocalDate date) {
+        return (date.toEpochDay() + 1) * NANOS_PER_DAY + NANOS_PER_DAY / 2;
+    }
+
+    /** Validates the dates of a stay that must not begin before {@code today}. */
+    public Optional<Malformed> wrong(LocalDate today) {
+        return checkIn.isBefore(today)
                 ? Optional.of(new Malformed(INVALID, "check_in", "check_in lies in the past"))
                 : wrong("check_out", checkIn, checkOut, NIGHTS_MAX);
     }

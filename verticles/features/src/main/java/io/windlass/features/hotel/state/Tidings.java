@@ -1,7 +1,6 @@
 package io.windlass.features.hotel.state;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.features.hotel.state.Reservation.Status;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.Retry;
@@ -22,18 +21,21 @@ public record Tidings(long sequence, Reservation.Id reservation, String event, R
     static final RecordTable<Long, Tidings> ROWS =
             RecordTable.of("reservation-tidings", Long.class, Tidings.class);
 
-    /** The webhook for a reservation that was just paid or cancelled. */
+    /** The webhook for a reservation whose status has just changed. */
     public static Optional<Tidings> of(Reservation now, Moment moment) {
-        return now.status() == Status.PAID || now.status() == Status.CANCELLED
-                ? Optional.of(
+        Optional<String> event =
+                switch (now.status()) {
+                    case PAID -> Optional.of(HotelWebhooks.PAID);
+                    case CANCELLED -> Optional.of(HotelWebhooks.CANCELLED);
+                    case CHECKED_IN -> Optional.of(HotelWebhooks.CHECKED_IN);
+                    case CHECKED_OUT -> Optional.of(HotelWebhooks.CHECKED_OUT);
+                    case NO_SHOW -> Optional.of(HotelWebhooks.NO_SHOW);
+                    case DRAFT, PENDING, EXPIRED -> Optional.empty();
+                };
+        return event.map(
+                name ->
                         new Tidings(
-                                moment.sequence(),
-                                now.id(),
-                                now.status() == Status.PAID
-                                        ? HotelWebhooks.PAID
-                                        : HotelWebhooks.CANCELLED,
-                                Retry.now(moment.timeNanos())))
-                : Optional.empty();
+                                moment.sequence(), now.id(), name, Retry.now(moment.timeNanos())));
     }
 
     /** The webhook, with the reservation as it is committed. */

@@ -99,10 +99,25 @@ public sealed interface OrderCommand extends PaymentCommand, ChannelCommand<Paym
 
         /** The payment, if the sender of this command ordered it. */
         Optional<Payment> payment(Payments state) {
-            return state.orderers
-                    .find(id.payment())
-                    .filter(one -> one.from() == arrival.from())
-                    .flatMap(one -> state.payments.find(one.id()));
+            return id.orderedBy(arrival, state);
+        }
+    }
+
+    /** Cancels a payment that the same feature has ordered, unless it has ended. */
+    @Message(value = 0x072D, format = 3)
+    record WithdrawPayment(Arrival arrival, PaymentOrder.Id id) implements OrderCommand {
+        @Override
+        public Outcome<Payments> decideNext(Payments state, Moment moment) {
+            return Outcome.logged(new OrderEvent.PaymentWithdrawn(this));
+        }
+    }
+
+    /** Makes the money of a payment that the same feature has ordered payable to its seller. */
+    @Message(value = 0x072E, format = 3)
+    record ReleasePayment(Arrival arrival, PaymentOrder.Id id) implements OrderCommand {
+        @Override
+        public Outcome<Payments> decideNext(Payments state, Moment moment) {
+            return Outcome.logged(new OrderEvent.PaymentReleased(this));
         }
     }
 }

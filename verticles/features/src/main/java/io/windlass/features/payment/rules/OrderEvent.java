@@ -64,4 +64,37 @@ public sealed interface OrderEvent extends PaymentEvent {
             }
         }
     }
+
+    /** The ordering feature has withdrawn its payment. */
+    @Message(value = 0x07B3, format = 3)
+    record PaymentWithdrawn(OrderCommand.WithdrawPayment cause) implements OrderEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            state.channels().receive(cause.arrival());
+            cause.id()
+                    .orderedBy(cause.arrival(), state)
+                    .filter(Payment::isOpen)
+                    .ifPresent(
+                            payment -> {
+                                state.cancel(payment, moment);
+                                state.tell(payment.id(), News.ENDED, moment);
+                            });
+        }
+    }
+
+    /** The ordering feature has delivered what was paid for. */
+    @Message(value = 0x07B4, format = 3)
+    record PaymentReleased(OrderCommand.ReleasePayment cause) implements OrderEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            state.channels().receive(cause.arrival());
+            cause.id()
+                    .orderedBy(cause.arrival(), state)
+                    .filter(payment -> payment.isPaid() && !payment.orders().get(0).isDelivered())
+                    .ifPresent(
+                            payment ->
+                                    new Income(state, payment, moment)
+                                            .deliver(payment.orders().get(0)));
+        }
+    }
 }

@@ -6,6 +6,7 @@ import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.rule.Moment;
@@ -46,6 +47,14 @@ public record PaymentOrder(
     public record Id(int tenant, String paymentId) {
         Payment.Id payment() {
             return new Payment.Id(tenant, paymentId);
+        }
+
+        /** The payment, if the sender of a message has ordered it. */
+        Optional<Payment> orderedBy(Arrival arrival, Payments state) {
+            return state.orderers
+                    .find(payment())
+                    .filter(one -> one.from() == arrival.from())
+                    .flatMap(one -> state.payments.find(one.id()));
         }
     }
 
@@ -96,5 +105,24 @@ public record PaymentOrder(
                 moment,
                 ChannelAddress.of(partition, Payments.SYSTEM),
                 arrival -> new OrderCommand.EndPayment(arrival, back, id, refundId, amount));
+    }
+
+    /**
+     * Cancels an ordered payment that is still open. Either ENDED or PAID is its last outcome, and
+     * a charge after ENDED is refunded. Called by events of format 3 only.
+     */
+    public static void withdraw(Channels channels, Moment moment, int partition, Id id) {
+        channels.send(
+                moment,
+                ChannelAddress.of(partition, Payments.SYSTEM),
+                arrival -> new OrderCommand.WithdrawPayment(arrival, id));
+    }
+
+    /** Delivers the order of a payment if it is paid. Called by events of format 3 only. */
+    public static void release(Channels channels, Moment moment, int partition, Id id) {
+        channels.send(
+                moment,
+                ChannelAddress.of(partition, Payments.SYSTEM),
+                arrival -> new OrderCommand.ReleasePayment(arrival, id));
     }
 }

@@ -20,8 +20,9 @@ public record Orderer(Payment.Id id, int from, int answer, String subject) {
         new PaymentOutcome(subject, news, 0, 0).send(channels, moment, from, answer);
     }
 
-    void tellLater(Channels channels, Moment moment, News news, long amount) {
-        new PaymentOutcome(subject, news, 0, amount)
+    void tellLater(Channels channels, Moment moment, News news, long amount, String refundId) {
+        String about = refundId.isEmpty() ? subject : subject + "\n" + refundId;
+        new PaymentOutcome(about, news, 0, amount)
                 .send(channels, moment, from, answer + PaymentOutcome.LATER);
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * An outcome of a {@code PaymentOrder}: subject text | news u8 | refusal u16 | amount u64.
  *
- * @param subject the key from the order
+ * @param subject the key from the order; later news of a refund add a line with its id
  * @param refusal the rejection number; 0 if the payment was opened
  * @param amount the refund in minor units
  */
@@ -75,6 +75,17 @@ public record PaymentOutcome(String subject, News news, int refusal, long amount
         public Outcome<Payments> decide(Payments state, Moment moment) {
             throw new Invariant("the orderer decides on the outcome of its order");
         }
+    }
+
+    /** The key from the order. */
+    public String key() {
+        return subject.split("\n", 2)[0];
+    }
+
+    /** The id that was ordered for the refund that later news are about; empty for other news. */
+    public String refundId() {
+        return subject.substring(Math.min(subject.length(), key().length() + 1))
+                .replaceFirst("\\++$", "");
     }
 
     /** The reason of a refusal; empty for other outcomes. */

@@ -269,7 +269,20 @@ public final class Payments implements ChannelState, ArchiveState {
 
     /** Sends it news that came after the charge. Only for a tenant with {@link TenantBooks}. */
     void tellLater(Payment.Id id, News news, long amount, Moment moment) {
-        orderers.find(id).ifPresent(one -> one.tellLater(channels, moment, news, amount));
+        orderers.find(id).ifPresent(one -> one.tellLater(channels, moment, news, amount, ""));
+    }
+
+    /** Like the other {@code tellLater}, for news of a refund. */
+    void tellLater(Refund refund, News news, Moment moment) {
+        orderers.find(refund.payment())
+                .ifPresent(
+                        one ->
+                                one.tellLater(
+                                        channels,
+                                        moment,
+                                        news,
+                                        refund.amount(),
+                                        refund.id().refundId()));
     }
 
     /** Schedules a request about the payment's Stripe session, if it has one. */

@@ -238,7 +238,7 @@ public record Refunds(Payments state, Moment moment) {
     /** A late charge belongs to an attempt that its orderer has given up. */
     private void tell(Refund refund, PaymentOutcome.News news) {
         if (state.payments.find(refund.payment()).orElseThrow().isPaid()) {
-            state.tellLater(refund.payment(), news, refund.amount(), moment);
+            state.tellLater(refund, news, moment);
         }
     }
 }

@@ -1,0 +1,119 @@
+package io.windlass.server.it.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.windlass.server.it.harness.Browser;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A booking site on a node with keys: its guests have tokens, and its staff edit the catalogue. */
+class BookingSiteIT {
+    private static final String HOTEL = "/v1/hotels/h1";
+    private static final String ROOM =
+            "{\"name\":\"Double\",\"rooms\":5,\"guests\":2,\"rate\":\"%d\"}";
+
+    @TempDir private static Path data;
+    private static KeyedNode node;
+    private static Client ann;
+
+    @BeforeAll
+    static void start() throws IOException {
+        node = new KeyedNode(data, launch -> launch);
+        node.owner().put(HOTEL, "{\"name\":\"Harbour\",\"currency\":\"USD\"}").expect(201);
+        node.owner().put(HOTEL + "/room-types/double", ROOM.formatted(120)).expect(201);
+        ann = node.token(node.owner(), "user=ann");
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @Test
+    void theScriptOfTheManualBooksWithAUsersToken(@TempDir Path profile) throws IOException {
+        String script;
+        try (InputStream page = getClass().getResourceAsStream("/manual/hotel.md")) {
+            script =
+                    new String(page.readAllBytes(), StandardCharsets.UTF_8)
+                            .split("```js\n", -1)[1]
+                            .split("```", -1)[0];
+        }
+        try (Browser browser = new Browser(profile)) {
+            browser.visit(ann.base().resolve("/health/live"), "true");
+
+            browser.evaluate(
+                    "const node = '%s', token = '%s'; void (async () => { %s })()"
+                            .formatted(ann.base(), ann.key(), script));
+
+            browser.arrive("document.querySelector('[name=card_number]') !== null");
+        }
+        node.owner()
+                .get("/v1/reservations?email=ann@example.org")
+                .has("/reservations/0/status", "PENDING")
+                .has("/reservations/0/total", "360.00");
+    }
+
+    @Test
+    void aUserNeitherSpendsAnAccountNorReadsOtherGuests() {
+        ann.post("/v1/reservations", "{\"reservation_id\":\"h1:a\",\"account_id\":\"ann\"}")
+                .expect(403);
+        ann.get("/v1/reservations?account_id=ann").expect(200);
+        for (String path :
+                List.of(
+                        "/v1/reservations?account_id=bo",
+                        "/v1/reservations?email=ann",
+                        "/v1/reservations/h1:a",
+                        HOTEL + "/reservations?date=2030-03-01")) {
+            ann.get(path).expect(403);
+        }
+        node.key(0, "hotel:write")
+                .post("/v1/reservations/h1:a/cancel", "{\"by\":\"hotel\"}")
+                .expect(403);
+    }
+
+    @Test
+    void anEditWithAnOldTagIsRefused() throws Exception {
+        String path = HOTEL + "/room-types/twin";
+        String first = node.owner().put(path, ROOM.formatted(1)).expect(201).header("ETag");
+        assertEquals(first, node.owner().get(path).header("ETag"));
+        send("GET", path, "If-None-Match", first, "").expect(304);
+
+        String second =
+                send("PUT", path, "If-Match", first, ROOM.formatted(2)).expect(200).header("ETag");
+
+        assertNotEquals(first, second);
+        send("PUT", path, "If-Match", first, ROOM.formatted(3))
+                .problem(412, "precondition-failed", "not-executed", "never");
+        send("GET", path, "If-Match", first, "").expect(412);
+        send("DELETE", path, "If-Match", first, "").expect(412);
+        send("DELETE", path, "If-Match", second, "").expect(200).has("/rate", "2.00");
+    }
+
+    private static Got send(String method, String path, String header, String tag, String body)
+            throws Exception {
+        Client owner = node.owner();
+        return Client.send(
+                owner.http(),
+                HttpRequest.newBuilder(owner.base().resolve(path))
+                        .method(method, HttpRequest.BodyPublishers.ofString(body))
+                        .headers(
+                                "Authorization",
+                                "Bearer " + owner.key(),
+                                "Content-Type",
+                                "application/json",
+                                header,
+                                tag)
+                        .build());
+    }
+}

@@ -1,0 +1,245 @@
+package io.windlass.features.hotel.rules;
+
+import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Sink;
+import io.windlass.features.hotel.state.Folio;
+import io.windlass.features.hotel.state.HotelDocuments;
+import io.windlass.features.hotel.state.HotelRejection;
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Movement;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.hotel.state.Tax;
+import io.windlass.features.payment.rules.PaymentOrder;
+import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.wallet.orders.AmountType;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.DecidedIds;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.OnceCommand;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.LastingCommand;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.table.Key;
+import java.util.Optional;
+
+/**
+ * Changes the dates, rooms or guest of a reservation. If it costs more, the reservation stays as it
+ * is until the difference is paid.
+ *
+ * @param ticket of the guest's page; empty texts unless a card pays
+ * @param partition that of the account or of payments; 0 for the hotel's own
+ */
+@Message(value = 0x061A, format = 3)
+public record ChangeReservation(Asked asked, PaymentSettings.Ticket ticket, int partition)
+        implements HotelCommand, OnceCommand<Hotels>, LastingCommand<Hotels> {
+    /** The request. */
+    public record Asked(
+            Reservation.Id reservation,
+            @Property(
+                            value = "Your id of the change; repeating it returns its outcome.",
+                            example = "change-1")
+                    CommandId changeId,
+            Rebooking.Wish wish,
+            @Property(value = "The wallet account that pays a higher price.", example = "alice")
+                    Optional<String> accountId,
+            @Property(
+                            value =
+                                    "The URL that the guest returns to after paying a higher price by card.",
+                            example = "https://hotel.example/thanks",
+                            max = PaymentSettings.URL_CHARS_MAX,
+                            pattern = PaymentSettings.URL_PATTERN)
+                    Optional<String> returnUrl,
+            @Property(
+                            value =
+                                    "The total that the guest has agreed to; another one is refused.",
+                            example = "450.00",
+                            type = AmountType.class)
+                    Optional<String> expectedTotal) {}
+
+    public Reservation.Id reservation() {
+        return asked.reservation;
+    }
+
+    @Override
+    public int tenant() {
+        return reservation().tenant();
+    }
+
+    @Override
+    public CommandId id() {
+        return asked.changeId;
+    }
+
+    @Override
+    public boolean isOpening() {
+        return true;
+    }
+
+    @Override
+    public DecidedIds decidedIds(Hotels state) {
+        return state.changes;
+    }
+
+    @Override
+    public Rejection idTaken() {
+        return HotelRejection.IDEMPOTENCY_MISMATCH;
+    }
+
+    /** The first event of a change with a payment is outdated once the payment has an answer. */
+    @Override
+    public Outcome<Hotels> decide(Hotels state, Moment moment) {
+        Folio folio = state.folio(reservation());
+        Reservation.Online page =
+                folio.pending().map(Folio.PendingChange::page).orElse(Reservation.Online.NONE);
+        return payment(folio)
+                .filter(one -> one.state() != Movement.State.ORDERED)
+                .<Outcome<Hotels>>map(
+                        one ->
+                                Outcome.answered(
+                                        HotelDocuments.ChangedStay.paidBy(
+                                                state, reservation(), one, page)))
+                .orElseGet(() -> OnceCommand.super.decide(state, moment));
+    }
+
+    @Override
+    public Outcome<Hotels> decideFirst(Hotels state, Moment moment) {
+        Optional<Reservation> found = state.reservations.find(reservation());
+        if (found.isEmpty()) {
+            return Outcome.refused(HotelRejection.RESERVATION_NOT_FOUND);
+        }
+        Reservation now = found.get();
+        Rebooking rebooking = new Rebooking(state, now, asked.wish);
+        Optional<Answer> refusal = rebooking.refusal(moment.timeNanos());
+        if (refusal.isPresent()) {
+            return Outcome.answered(refusal.get());
+        }
+        Folio.Target target = rebooking.target();
+        long total =
+                Tax.total(state.folio(now.id()).taxes(), target.nights(), target.stay().rooms());
+        long difference = total - state.total(now);
+        long moved = now.status().isPaid() ? difference : 0;
+        refusal =
+                unexpected(state.money(now.id()), total).or(() -> unmovable(state, moved, moment));
+        if (refusal.isPresent()) {
+            return Outcome.answered(refusal.get());
+        }
+        if (moved <= 0) {
+            return Outcome.logged(
+                    new StayEvent.ReservationChanged(this, target, total, difference));
+        }
+        int number = Cashier.movements(state, now).size();
+        Movement payment =
+                new Movement(
+                        number,
+                        Movement.Kind.PAYMENT,
+                        number,
+                        payer(moment),
+                        moved,
+                        new Movement.Cause(fingerprint(), total),
+                        new Movement.Progress(Movement.State.ORDERED, 0, "", moved, 0));
+        return Outcome.logged(
+                new StayEvent.ChangePaying(
+                        this, target, payment.ordered(now.id(), payment.party())));
+    }
+
+    private Optional<Answer> unexpected(Denomination money, long total) {
+        Read<Long> expected = money.units("expected_total", asked.expectedTotal.orElse("0"));
+        if (expected instanceof Read.Bad<Long> bad) {
+            return Optional.of(bad.why());
+        }
+        return asked.expectedTotal
+                .filter(any -> ((Read.Good<Long>) expected).value() != total)
+                .map(
+                        any ->
+                                Answer.rejected(
+                                        HotelRejection.PRICE_CHANGED,
+                                        out -> out.text("total", money.format(total))));
+    }
+
+    /** The reason why the guest cannot pay {@code amount}, or get it back if it is negative. */
+    private Optional<Answer> unmovable(Hotels state, long amount, Moment moment) {
+        Reservation.Id id = reservation();
+        if (amount == 0) {
+            return Optional.empty();
+        }
+        if (state.folio(id).movements().size() >= Folio.MOVEMENTS_MAX) {
+            return Optional.of(Answer.rejected(HotelRejection.TOO_MANY_CHANGES));
+        }
+        if (amount < 0) {
+            return state.isDisputed(id)
+                    ? Optional.of(Answer.rejected(HotelRejection.CHARGE_DISPUTED))
+                    : Optional.empty();
+        }
+        if (asked.accountId.isEmpty() && asked.returnUrl.isEmpty()) {
+            String detail =
+                    "the change costs "
+                            + state.money(id).format(amount)
+                            + " more: send account_id or return_url";
+            return Optional.of(new Malformed(FieldType.INVALID_FIELD, "account_id", detail));
+        }
+        if (asked.accountId.equals(Optional.of(id.hotelId().account()))) {
+            return Optional.of(HotelDocuments.ownAccount());
+        }
+        int place = payer(moment).partition();
+        return (asked.accountId.isPresent()
+                        ? TransferOrder.refusal(state.channels(), place)
+                        : PaymentOrder.refusal(state.channels(), place))
+                .map(Answer.class::cast);
+    }
+
+    private TransferOrder.Party payer(Moment moment) {
+        return Cashier.located(
+                new TransferOrder.Party(asked.accountId.orElse(""), partition), moment);
+    }
+
+    public Reservation.Online page() {
+        return new Reservation.Online(0, ticket.token(), ticket.isStripe(), false);
+    }
+
+    private Optional<Movement> payment(Folio folio) {
+        long fingerprint = fingerprint();
+        return folio.movements().stream()
+                .filter(one -> one.change().fingerprint() == fingerprint)
+                .findFirst();
+    }
+
+    /** A hash of the request, never 0. A retry draws another ticket. */
+    private long fingerprint() {
+        Sink sink = new Sink(256);
+        new ChangeReservation(asked, new PaymentSettings.Ticket("", "", false), 0).write(sink);
+        return Hashes.sha256Of128(sink.toBytes()).high() | 1;
+    }
+
+    @Override
+    public Optional<Answer> mismatch(Hotels state, Event<Hotels> first, Moment moment) {
+        return first.cause(state) instanceof ChangeReservation cause && cause.asked.equals(asked)
+                ? Optional.empty()
+                : OnceCommand.super.mismatch(state, first, moment);
+    }
+
+    @Override
+    public Key outcomeKey() {
+        return new Movement.Cause(fingerprint(), 0).outcomeKey(reservation());
+    }
+
+    @Override
+    public boolean isOpen(Hotels committed) {
+        return payment(committed.folio(reservation()))
+                .filter(one -> one.state() == Movement.State.ORDERED)
+                .isPresent();
+    }
+
+    @Override
+    public boolean isAwaited() {
+        return true;
+    }
+}

@@ -1,0 +1,48 @@
+package io.windlass.features.hotel.state;
+
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.table.Cut;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * What format 3 adds to a hotel.
+ *
+ * @param isDeleted whether it has left the catalogue; its rows stay for its reservations
+ */
+public record HotelTerms(Hotel.Id id, boolean isDeleted, List<Tax> taxes) {
+    static final RecordTable<Hotel.Id, HotelTerms> ROWS =
+            RecordTable.of("hotel-terms", Hotel.Id.class, HotelTerms.class);
+
+    /** The taxes and fees of a hotel. */
+    public record Taxes(Hotel.Id id, @Property("The taxes and fees.") List<Tax.Stated> taxes)
+            implements RecordDocument {
+        public static Taxes of(Hotel hotel, List<Tax> taxes) {
+            return new Taxes(
+                    hotel.id(), taxes.stream().map(tax -> tax.stated(hotel.money())).toList());
+        }
+    }
+
+    /** The hotels of a cut that are not deleted. */
+    public static void forEachHotel(Cut cut, Consumer<Hotel> reader) {
+        Set<Hotel.Id> deleted = new HashSet<>();
+        ROWS.forEach(
+                cut,
+                terms -> {
+                    if (terms.isDeleted) {
+                        deleted.add(terms.id);
+                    }
+                });
+        Hotel.ROWS.forEach(
+                cut,
+                hotel -> {
+                    if (!deleted.contains(hotel.id())) {
+                        reader.accept(hotel);
+                    }
+                });
+    }
+}

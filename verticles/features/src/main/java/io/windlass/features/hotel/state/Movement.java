@@ -1,0 +1,186 @@
+package io.windlass.features.hotel.state;
+
+import io.windlass.features.wallet.orders.AmountType;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.table.Key;
+import java.util.Optional;
+
+/**
+ * A payment or a refund of a changed reservation.
+ *
+ * @param number its index in the {@link Folio}
+ * @param payment the number of the payment that a refund comes from; a payment's own number
+ * @param party the guest's account; for a card an empty id and the partition of payments
+ * @param amount the minor units that the reservation calls for
+ * @param change the change that a payment is for
+ */
+public record Movement(
+        int number,
+        Kind kind,
+        int payment,
+        TransferOrder.Party party,
+        long amount,
+        Cause change,
+        Progress progress) {
+    /** The purpose of a movement. */
+    public enum Kind implements StoredCode {
+        /** The guest pays. */
+        PAYMENT(1),
+        /** The guest gets a difference back. */
+        REFUND(2),
+        /** The guest gets money back after the cancellation. */
+        CANCELLATION_REFUND(3);
+
+        private final int code;
+
+        Kind(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+    }
+
+    /** The state of a movement. */
+    public enum State implements StoredCode {
+        /** The wallet or the payment system has not answered. */
+        ORDERED(1),
+        /** The checkout page is open, or the provider has not confirmed the refund. */
+        PENDING(2),
+        /** The money has moved. */
+        SUCCEEDED(3),
+        /** The wallet has refused the refund, and the node tries again. */
+        OPEN(4),
+        /** The money has not moved. */
+        FAILED(5),
+        /** The guest's bank holds the payment. */
+        DISPUTED(6),
+        /** The provider has taken the payment back. */
+        CHARGED_BACK(7);
+
+        private final int code;
+
+        State(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+    }
+
+    /**
+     * The change that a payment is for.
+     *
+     * @param fingerprint a hash of its request
+     * @param total the price after it, in minor units
+     */
+    public record Cause(long fingerprint, long total) {
+        public static final Cause NONE = new Cause(0, 0);
+
+        /** The key under which its request waits. */
+        public Key outcomeKey(Reservation.Id id) {
+            return new Key(id.hash().high(), id.hash().low(), fingerprint, 1);
+        }
+    }
+
+    /**
+     * The newest attempt.
+     *
+     * @param reference the id of its transfer, payment or refund
+     * @param moved the amount, or less if the provider had less left to refund
+     * @param refusal the number of the rejection that has ended the change; 0 for none
+     */
+    public record Progress(State state, int attempts, String reference, long moved, int refusal) {}
+
+    /** A movement as clients read it. */
+    public record Shown(
+            @Property("The purpose.") Kind kind,
+            @Property(value = "The amount.", example = "120.00", type = AmountType.class)
+                    String amount,
+            @Property(
+                            value = "PENDING, SUCCEEDED, OPEN, FAILED, DISPUTED or CHARGED_BACK.",
+                            example = "SUCCEEDED")
+                    String status,
+            @Property(
+                            value = "The guest's account; missing for a card.",
+                            example = "alice",
+                            omitted = true)
+                    Optional<String> accountId,
+            @Property(
+                            value = "The id of the transfer, or of the payment or refund by card.",
+                            example = "h1:1k9x-c1")
+                    String reference) {}
+
+    public State state() {
+        return progress.state;
+    }
+
+    public boolean isByCard() {
+        return party.accountId().isEmpty();
+    }
+
+    public boolean isPayment() {
+        return kind == Kind.PAYMENT;
+    }
+
+    /** Whether it is a refund that the wallet or the provider has refused. */
+    public boolean isStuck() {
+        return !isPayment() && (state() == State.OPEN || state() == State.FAILED);
+    }
+
+    public Movement with(State other) {
+        return with(
+                new Progress(
+                        other,
+                        progress.attempts,
+                        progress.reference,
+                        progress.moved,
+                        progress.refusal));
+    }
+
+    public Movement with(Progress other) {
+        return new Movement(number, kind, payment, party, amount, change, other);
+    }
+
+    /** A payment whose change does not take place. */
+    public Movement refused(int refusal) {
+        return with(
+                new Progress(State.FAILED, progress.attempts, progress.reference, amount, refusal));
+    }
+
+    /** A refund that the payment system has booked; the provider's news may have come before. */
+    public Movement booked(long moved) {
+        State state = state() == State.ORDERED ? State.SUCCEEDED : state();
+        return with(new Progress(state, progress.attempts, progress.reference, moved, 0));
+    }
+
+    /** The next attempt. It needs an id of its own, since a refusal is final for an id. */
+    public Movement ordered(Reservation.Id id, TransferOrder.Party to) {
+        int attempt = progress.attempts + 1;
+        String reference = id.reservationId() + "-c" + number + (attempt == 1 ? "" : "." + attempt);
+        return new Movement(
+                number,
+                kind,
+                payment,
+                to,
+                amount,
+                change,
+                new Progress(State.ORDERED, attempt, reference, progress.moved, 0));
+    }
+
+    public Shown shown(Denomination money) {
+        return new Shown(
+                kind,
+                money.format(progress.moved),
+                (state() == State.ORDERED ? State.PENDING : state()).name(),
+                Optional.of(party.accountId()).filter(any -> !isByCard()),
+                progress.reference);
+    }
+}
