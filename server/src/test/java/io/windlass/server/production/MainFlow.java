@@ -116,7 +116,8 @@ public enum MainFlow {
             fund(http, id + "-bo", "100.00");
             String draft =
                     "{'hotel_id':'%s-inn','room_type':'a','check_in':'%s','check_out':'%s',"
-                            + "'guest':{'name':'Bo','email':'%1$s@a.org'},'idempotency_key':'%1$s-inn'}";
+                            + "'guest':{'name':'Bo','email':'%1$s@a.org'},"
+                            + "'idempotency_key':'%1$s-inn'}";
             String stay =
                     ok(post(
                                     http,

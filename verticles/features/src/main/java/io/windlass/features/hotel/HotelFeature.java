@@ -5,26 +5,19 @@ import io.windlass.features.hotel.api.HotelEndpoints;
 import io.windlass.features.hotel.api.HotelGlossary;
 import io.windlass.features.hotel.api.ReservationEndpoints;
 import io.windlass.features.hotel.api.StayEndpoints;
-import io.windlass.features.hotel.rules.AftermathCommand;
-import io.windlass.features.hotel.rules.CancelReservation;
-import io.windlass.features.hotel.rules.EndDraft;
+import io.windlass.features.hotel.rules.DueCommands;
 import io.windlass.features.hotel.rules.HotelCommand;
 import io.windlass.features.hotel.rules.HotelEvent;
 import io.windlass.features.hotel.rules.NoteTidings;
-import io.windlass.features.hotel.rules.PackNights;
-import io.windlass.features.hotel.rules.StayCommand;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.HotelWebhooks;
 import io.windlass.features.hotel.state.Hotels;
-import io.windlass.features.hotel.state.Night;
-import io.windlass.features.hotel.state.RefusedRefunds;
 import io.windlass.features.hotel.state.Stay;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.field.Glossary;
@@ -37,14 +30,13 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Hotels and their reservations. */
 public final class HotelFeature implements ChannelFeature<Hotels> {
-    private static final int DUE_MAX = 1_000;
+
     private static final List<MessageType<Command<Hotels>>> OWN =
             MessageTypes.<Command<Hotels>>of(HotelCommand.class);
 
@@ -161,10 +153,7 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
 
     @Override
     public List<? extends Rejection> rejections() {
-        return Stream.<Rejection>concat(
-                        Stream.of(HotelRejection.values()),
-                        Stream.of(Preconditions.Refusal.values()))
-                .toList();
+        return HotelRejection.all();
     }
 
     @Override
@@ -179,36 +168,6 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
 
     @Override
     public List<Command<Hotels>> due(Hotels committed, long nowNanos) {
-        List<Command<Hotels>> due = new ArrayList<>();
-        for (RefusedRefunds.Refused one : committed.refused.due(committed, nowNanos, DUE_MAX)) {
-            due.add(
-                    one.isFirst()
-                            ? new AftermathCommand.NoteRefusedRefund(one.id())
-                            : new CancelReservation(one.id(), "", false, List.of()));
-        }
-        committed
-                .byEnd
-                .between(0, nowNanos, DUE_MAX)
-                .forEach(one -> due.add(new EndDraft(one.id())));
-        if (payments.isUpgraded().getAsBoolean()) {
-            List<Night.Id> unpacked = committed.nights.unpacked();
-            if (!unpacked.isEmpty()) {
-                due.add(new PackNights(unpacked));
-            }
-            committed
-                    .byRelease
-                    .between(0, 0, nowNanos, DUE_MAX)
-                    .forEach(one -> due.add(new StayCommand.ReleaseCardMoney(one.id())));
-            committed
-                    .foliosByRelease
-                    .between(0, 0, nowNanos, DUE_MAX)
-                    .forEach(one -> due.add(new StayCommand.ReleaseCardMoney(one.id())));
-            committed
-                    .foliosByRetry
-                    .between(0, 0, nowNanos, DUE_MAX)
-                    .forEach(one -> due.add(new StayCommand.RetryOpenRefunds(one.id())));
-            due.addAll(committed.archive().due(nowNanos));
-        }
-        return due;
+        return DueCommands.of(committed, nowNanos, payments.isUpgraded().getAsBoolean());
     }
 }

@@ -249,7 +249,8 @@ class CatalogueTest {
         has(
                 house.show(id),
                 "'total':'445.53'",
-                "'subtotal':'400.00','taxes':[{'name':'VAT','amount':'35.53'},{'name':'City','amount':'10.00'}]");
+                "'subtotal':'400.00','taxes':[{'name':'VAT','amount':'35.53'},"
+                        + "{'name':'City','amount':'10.00'}]");
         assertEquals("445.53", house.balance("hotel:h1"));
         has(house.change(id, "rooms", 1L), "'total':'222.77','difference':'-222.76'");
         house.cancel(id);

@@ -18,14 +18,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HotelContractTest {
-    private static final String OPENING = "PUT .*(hotel_id|room_type).";
+    private static final String OPENING = "(?<=PUT ).*(hotel_id|room_type).";
     private static final List<String> CHOICES =
             List.of(
                     "/v1/hotels.*",
-                    OPENING + "|POST /v1/reservations(/draft|.*/cancel)?|GET /v1/reservations.*",
-                    OPENING + "|PUT .*taxes|.*/(draft|change|change/simulate|availability|refund)");
+                    OPENING + "|/v1/reservations(/draft|/[^/]*|.*/cancel)?",
+                    OPENING
+                            + "|(?<=PUT ).*taxes|.*/(draft|change|change/simulate|availability|refund)");
     private static final String PAID_EVENTS =
-            "(Confirmed|Restored) hotel|.*Settled|.*Refund.*|Card.*|ChangePaying|CancelledInParts|AttendanceNoted";
+            "(Confirmed|Restored) hotel|.*Settled|.*Refund.*|Card.*"
+                    + "|ChangePaying|CancelledInParts|AttendanceNoted";
     private static final String PAID_ANSWERS =
             ".*(_status|/stuck|movements|pending_change|/check-|/no-show|/refund PENDING).*"
                     + "|.*/change( PENDING|.*(payment_id|checkout_url))";

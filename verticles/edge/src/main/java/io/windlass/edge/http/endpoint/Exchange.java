@@ -5,7 +5,6 @@ import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.BodyLimit;
-import io.windlass.edge.http.handler.EntityTags;
 import io.windlass.edge.http.handler.HeavyWork;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.MediaTypes;
@@ -14,14 +13,10 @@ import io.windlass.edge.request.Abandonable;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -34,8 +29,6 @@ import java.util.function.Consumer;
 final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
     private static final CharSequence IDEMPOTENCY_KEY =
             HttpHeaders.createOptimized("Idempotency-Key");
-    private static final int OK = 200;
-    private static final int NOT_MODIFIED = 304;
 
     private final EndpointHandler<?> handler;
     private final EndpointCall<?> call;
@@ -86,43 +79,10 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
             return;
         }
         try {
-            if (handler.isTagged() && reply.answer() instanceof Answer.Accepted accepted) {
-                sendTagged(reply, Preconditions.tag(accepted.document()));
-            } else {
-                sender.send(reply);
-            }
+            new Conditions(request, sender).send(reply);
         } catch (RuntimeException | Error bug) {
             sender.fail(bug);
         }
-    }
-
-    private void sendTagged(Reply reply, String tag) {
-        if (!request.response().ended()) {
-            request.response().putHeader(HttpHeaders.ETAG, tag);
-        }
-        int status = handler.hasBody() ? OK : EntityTags.status(request, tag);
-        if (status == OK) {
-            sender.send(reply);
-        } else if (status == NOT_MODIFIED) {
-            sender.sendEmpty(status);
-        } else {
-            sender.send(Problem.of(Answer.rejected(Preconditions.Refusal.PRECONDITION_FAILED)));
-        }
-    }
-
-    /** The query, with {@code If-Match} as a parameter if the endpoint obeys it. */
-    private String parameters() {
-        String query = request.query() == null ? "" : request.query();
-        if (!request.headers().contains(HttpHeaders.IF_MATCH)
-                || !call.endpoint().fields().contains(Preconditions.IF_MATCH)) {
-            return query;
-        }
-        String tags = String.join(",", request.headers().getAll(HttpHeaders.IF_MATCH));
-        return query
-                + "&"
-                + Preconditions.IF_MATCH.name()
-                + "="
-                + URLEncoder.encode(tags, StandardCharsets.UTF_8);
     }
 
     private void serve(byte[] bytes) {
@@ -132,7 +92,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
                 sender.send(Gate.ENDED);
                 return;
             }
-            String parameters = parameters();
+            String parameters = new Conditions(request, sender).parameters();
             Optional<String> header = header();
             if (HeavyWork.isLight(bytes.length)) {
                 serve(call.reader().read(known.principal(), path, parameters, bytes, header));

@@ -1,6 +1,5 @@
 package io.windlass.features.hotel.api;
 
-import static io.windlass.features.hotel.api.CatalogueEndpoints.CONDITIONS;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.OPERATE;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
 import static io.windlass.kernel.record.RecordEndpoint.get;
@@ -77,7 +76,7 @@ public final class HotelEndpoints {
             List.of(
                     get(602, HOTEL, READ, "Reads a hotel")
                             .asks(DeskQuestion.ShowHotel.class, Hotel.Told.class),
-                    CONDITIONS.guard(
+                    CatalogueEndpoints.CONDITIONS.guard(
                             put(
                                             603,
                                             HOTEL + "/room-types/{room_type}",
@@ -100,7 +99,7 @@ public final class HotelEndpoints {
                                     OPERATE,
                                     "Removes the rates, rooms and restrictions of nights")
                             .submits(OwnerCommand.ResetInventory.class, OwnerEvent.Changed.class),
-                    CONDITIONS.guard(
+                    CatalogueEndpoints.CONDITIONS.guard(
                             put(
                                             605,
                                             HOTEL + "/pricing",
@@ -143,7 +142,7 @@ public final class HotelEndpoints {
     private HotelEndpoints() {}
 
     public static Endpoint<Hotels> putHotel(PaymentSettings settings) {
-        return CONDITIONS.guard(
+        return CatalogueEndpoints.CONDITIONS.guard(
                 new Endpoint<>(
                         601,
                         Endpoint.Method.PUT,

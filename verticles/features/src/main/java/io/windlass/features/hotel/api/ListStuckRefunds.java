@@ -55,8 +55,10 @@ final class ListStuckRefunds implements Verb.Gathering<Hotels> {
         @Override
         public List<Booking> read(Hotels committed, Moment now) {
             Stream<Reservation> changed =
-                    committed.stuckFolios.between(tenant, 0, 0, room).stream()
-                            .map(one -> committed.reservations.find(one.id()).orElseThrow());
+                    committed
+                            .agenda
+                            .stuck(tenant, room)
+                            .map(id -> committed.reservations.find(id).orElseThrow());
             return Stream.concat(committed.refused.all(committed), changed)
                     .filter(one -> one.id().tenant() == tenant)
                     .limit(room)

@@ -2,6 +2,7 @@ package io.windlass.features.hotel.api;
 
 import io.windlass.features.hotel.rules.ChangeReservation;
 import io.windlass.features.hotel.rules.Rebooking;
+import io.windlass.features.hotel.rules.RequestedChange;
 import io.windlass.features.hotel.rules.StayCommand;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.HotelDocuments;
@@ -31,8 +32,8 @@ import java.util.Optional;
 /** The endpoints that change a reservation, follow its stay, and repeat its refunds. */
 public final class StayEndpoints {
     private static final String PATH = ReservationEndpoints.PATH;
-    private static final RecordRequest<ChangeReservation.Asked> CHANGE =
-            RecordRequest.of(ChangeReservation.Asked.class, Endpoint.Method.POST, PATH + "/change");
+    private static final RecordRequest<RequestedChange> CHANGE =
+            RecordRequest.of(RequestedChange.class, Endpoint.Method.POST, PATH + "/change");
     private static final RecordRequest<Repeating> REFUND =
             RecordRequest.of(Repeating.class, Endpoint.Method.POST, PATH + "/refund");
 
@@ -40,8 +41,7 @@ public final class StayEndpoints {
     private record Repeating(
             Reservation.Id id,
             @Property(
-                            value =
-                                    "The account that gets what the wallet has refused to the guest's.",
+                            value = "The account that gets what the wallet has refused.",
                             example = "alice")
                     Optional<String> accountId) {}
 
@@ -129,7 +129,7 @@ public final class StayEndpoints {
     }
 
     private static Read<Verb.Intent<Hotels>> change(
-            ChangeReservation.Asked asked, PaymentSettings payments) {
+            RequestedChange asked, PaymentSettings payments) {
         Reservation.Id id = asked.reservation();
         if (asked.accountId().isPresent() && asked.returnUrl().isPresent()) {
             return Read.bad(

@@ -60,51 +60,6 @@ final class Cashier {
         cashier.store();
     }
 
-    /** The movements of a reservation, or those that stand for its payment and its refund. */
-    static List<Movement> movements(Hotels state, Reservation now) {
-        Folio folio = state.folio(now.id());
-        Reservation.Money money = now.money();
-        boolean isRefused = money.giving() == Reservation.Giving.REFUSED;
-        long total = state.total(now);
-        if (folio.hasMovements() || total == 0 || !(now.status().isPaid() || isRefused)) {
-            return folio.movements();
-        }
-        int attempt = now.isOnline() ? money.online().attempt() : money.attempts();
-        // The transfer that paid is unknown once refunds have used the counter.
-        String reference =
-                isRefused && !now.isOnline()
-                        ? now.id().reservationId()
-                        : now.id().transaction(attempt);
-        Movement paid =
-                new Movement(
-                        0,
-                        Kind.PAYMENT,
-                        0,
-                        now.account(),
-                        total,
-                        Movement.Cause.NONE,
-                        new Progress(State.SUCCEEDED, 1, reference, total, 0));
-        Progress refused =
-                new Progress(
-                        now.isOnline() ? State.FAILED : State.OPEN,
-                        1,
-                        now.transactionId(),
-                        money.refund(),
-                        0);
-        return isRefused
-                ? List.of(
-                        paid,
-                        new Movement(
-                                1,
-                                Kind.CANCELLATION_REFUND,
-                                0,
-                                now.account(),
-                                money.refund(),
-                                Movement.Cause.NONE,
-                                refused))
-                : List.of(paid);
-    }
-
     /** Applies a change that needs no payment, and refunds {@code amount} if it is positive. */
     void change(Folio.Target target, long amount) {
         abandon();
@@ -218,7 +173,7 @@ final class Cashier {
                 order(
                         one,
                         account.filter(any -> !one.isByCard())
-                                .map(to -> located(to, moment))
+                                .map(to -> Movements.located(to, moment))
                                 .orElse(one.party()));
             }
         }
@@ -247,17 +202,10 @@ final class Cashier {
         now = now.with(now.status(), now.money().opened(false));
     }
 
-    /** Replaces the partition 0, which stands for the hotel's own. */
-    static TransferOrder.Party located(TransferOrder.Party party, Moment moment) {
-        return party.partition() == 0
-                ? new TransferOrder.Party(party.accountId(), moment.partition())
-                : party;
-    }
-
     /** Moves the reservation's payment and its refused refund into the folio. */
     private void itemize() {
         if (movements.isEmpty()) {
-            movements.addAll(movements(state, now));
+            movements.addAll(Movements.of(state, now));
             now = now.with(now.status(), now.money().given(Reservation.Giving.NOTHING, 0));
         }
     }

@@ -11,18 +11,14 @@ import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Tax;
 import io.windlass.features.payment.rules.PaymentOrder;
 import io.windlass.features.payment.state.PaymentSettings;
-import io.windlass.features.wallet.orders.AmountType;
-import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.field.FieldType;
-import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.OnceCommand;
-import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.LastingCommand;
@@ -39,34 +35,11 @@ import java.util.Optional;
  * @param partition that of the account or of payments; 0 for the hotel's own
  */
 @Message(value = 0x061A, format = 3)
-public record ChangeReservation(Asked asked, PaymentSettings.Ticket ticket, int partition)
+public record ChangeReservation(RequestedChange asked, PaymentSettings.Ticket ticket, int partition)
         implements HotelCommand, OnceCommand<Hotels>, LastingCommand<Hotels> {
-    /** The request. */
-    public record Asked(
-            Reservation.Id reservation,
-            @Property(
-                            value = "Your id of the change; repeating it returns its outcome.",
-                            example = "change-1")
-                    CommandId changeId,
-            Rebooking.Wish wish,
-            @Property(value = "The wallet account that pays a higher price.", example = "alice")
-                    Optional<String> accountId,
-            @Property(
-                            value =
-                                    "The URL that the guest returns to after paying a higher price by card.",
-                            example = "https://hotel.example/thanks",
-                            max = PaymentSettings.URL_CHARS_MAX,
-                            pattern = PaymentSettings.URL_PATTERN)
-                    Optional<String> returnUrl,
-            @Property(
-                            value =
-                                    "The total that the guest has agreed to; another one is refused.",
-                            example = "450.00",
-                            type = AmountType.class)
-                    Optional<String> expectedTotal) {}
 
     public Reservation.Id reservation() {
-        return asked.reservation;
+        return asked.reservation();
     }
 
     @Override
@@ -76,7 +49,7 @@ public record ChangeReservation(Asked asked, PaymentSettings.Ticket ticket, int 
 
     @Override
     public CommandId id() {
-        return asked.changeId;
+        return asked.changeId();
     }
 
     @Override
@@ -117,7 +90,7 @@ public record ChangeReservation(Asked asked, PaymentSettings.Ticket ticket, int 
             return Outcome.refused(HotelRejection.RESERVATION_NOT_FOUND);
         }
         Reservation now = found.get();
-        Rebooking rebooking = new Rebooking(state, now, asked.wish);
+        Rebooking rebooking = new Rebooking(state, now, asked.wish());
         Optional<Answer> refusal = rebooking.refusal(moment.timeNanos());
         if (refusal.isPresent()) {
             return Outcome.answered(refusal.get());
@@ -128,7 +101,8 @@ public record ChangeReservation(Asked asked, PaymentSettings.Ticket ticket, int 
         long difference = total - state.total(now);
         long moved = now.status().isPaid() ? difference : 0;
         refusal =
-                unexpected(state.money(now.id()), total).or(() -> unmovable(state, moved, moment));
+                asked.unexpected(state.money(now.id()), total)
+                        .or(() -> unmovable(state, moved, moment));
         if (refusal.isPresent()) {
             return Outcome.answered(refusal.get());
         }
@@ -136,7 +110,7 @@ public record ChangeReservation(Asked asked, PaymentSettings.Ticket ticket, int 
             return Outcome.logged(
                     new StayEvent.ReservationChanged(this, target, total, difference));
         }
-        int number = Cashier.movements(state, now).size();
+        int number = Movements.of(state, now).size();
         Movement payment =
                 new Movement(
                         number,
@@ -149,20 +123,6 @@ public record ChangeReservation(Asked asked, PaymentSettings.Ticket ticket, int 
         return Outcome.logged(
                 new StayEvent.ChangePaying(
                         this, target, payment.ordered(now.id(), payment.party())));
-    }
-
-    private Optional<Answer> unexpected(Denomination money, long total) {
-        Read<Long> expected = money.units("expected_total", asked.expectedTotal.orElse("0"));
-        if (expected instanceof Read.Bad<Long> bad) {
-            return Optional.of(bad.why());
-        }
-        return asked.expectedTotal
-                .filter(any -> ((Read.Good<Long>) expected).value() != total)
-                .map(
-                        any ->
-                                Answer.rejected(
-                                        HotelRejection.PRICE_CHANGED,
-                                        out -> out.text("total", money.format(total))));
     }
 
     /** The reason why the guest cannot pay {@code amount}, or get it back if it is negative. */
@@ -179,26 +139,26 @@ public record ChangeReservation(Asked asked, PaymentSettings.Ticket ticket, int 
                     ? Optional.of(Answer.rejected(HotelRejection.CHARGE_DISPUTED))
                     : Optional.empty();
         }
-        if (asked.accountId.isEmpty() && asked.returnUrl.isEmpty()) {
+        if (asked.accountId().isEmpty() && asked.returnUrl().isEmpty()) {
             String detail =
                     "the change costs "
                             + state.money(id).format(amount)
                             + " more: send account_id or return_url";
             return Optional.of(new Malformed(FieldType.INVALID_FIELD, "account_id", detail));
         }
-        if (asked.accountId.equals(Optional.of(id.hotelId().account()))) {
+        if (asked.accountId().equals(Optional.of(id.hotelId().account()))) {
             return Optional.of(HotelDocuments.ownAccount());
         }
         int place = payer(moment).partition();
-        return (asked.accountId.isPresent()
+        return (asked.accountId().isPresent()
                         ? TransferOrder.refusal(state.channels(), place)
                         : PaymentOrder.refusal(state.channels(), place))
                 .map(Answer.class::cast);
     }
 
     private TransferOrder.Party payer(Moment moment) {
-        return Cashier.located(
-                new TransferOrder.Party(asked.accountId.orElse(""), partition), moment);
+        return Movements.located(
+                new TransferOrder.Party(asked.accountId().orElse(""), partition), moment);
     }
 
     public Reservation.Online page() {

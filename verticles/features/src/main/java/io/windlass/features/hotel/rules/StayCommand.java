@@ -108,7 +108,7 @@ public sealed interface StayCommand extends HotelCommand {
                 return Outcome.refused(HotelRejection.PAYMENT_PENDING);
             }
             List<Movement> stuck =
-                    Cashier.movements(state, now).stream().filter(Movement::isStuck).toList();
+                    Movements.of(state, now).stream().filter(Movement::isStuck).toList();
             if (stuck.isEmpty()) {
                 return Outcome.answered(
                         Answer.done(

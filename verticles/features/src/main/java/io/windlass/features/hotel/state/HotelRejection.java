@@ -3,6 +3,9 @@ package io.windlass.features.hotel.state;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.endpoint.Preconditions;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Reasons to refuse, in order of precedence. */
 public enum HotelRejection implements Rejection {
@@ -65,5 +68,12 @@ public enum HotelRejection implements Rejection {
     /** The refusal of an action on a reservation that has another status. */
     public static Answer wrongStatus(Reservation.Status status) {
         return Answer.rejected(WRONG_STATUS, out -> out.text("reservation_status", status.word()));
+    }
+
+    /** These, and the refusal of a conditional write. */
+    public static List<Rejection> all() {
+        return Stream.<Rejection>concat(
+                        Stream.of(values()), Stream.of(Preconditions.Refusal.values()))
+                .toList();
     }
 }

@@ -6,11 +6,9 @@ import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.ChannelTables;
 import io.windlass.kernel.channel.Channels;
-import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.ArchiveState;
 import io.windlass.kernel.record.ArchiveTables;
 import io.windlass.kernel.record.DecidedIds;
-import io.windlass.kernel.record.GroupIndex;
 import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
@@ -21,9 +19,7 @@ import io.windlass.kernel.table.TableSource;
 import io.windlass.kernel.webhook.WebhookOutbox;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** The hotels of one partition. */
@@ -79,15 +75,7 @@ public final class Hotels implements ChannelState, ArchiveState {
     public final Records<Reservation.Id, Folio> folios;
     public final GuestIndex byEmail;
     public final GuestIndex byAccount;
-
-    /** Rows by the time of the node's work on them, in the group 0. */
-    public final GroupIndex<Reservation> byRelease;
-
-    public final GroupIndex<Folio> foliosByRelease;
-    public final GroupIndex<Folio> foliosByRetry;
-
-    /** The folios with a refused refund, by tenant. */
-    public final GroupIndex<Folio> stuckFolios;
+    public final Agenda agenda;
 
     private final RecordArchive archive;
     private final Channels channels;
@@ -114,20 +102,10 @@ public final class Hotels implements ChannelState, ArchiveState {
         this.changes = new DecidedIds(source, CHANGES);
         this.terms = HotelTerms.ROWS.in(source);
         this.folios = Folio.ROWS.in(source);
-        this.byRelease = scheduled(reservations, Reservation::releaseNanos);
-        this.foliosByRelease = scheduled(folios, one -> one.schedule().releaseNanos());
-        this.foliosByRetry = scheduled(folios, one -> one.schedule().retryNanos());
-        this.stuckFolios =
-                new GroupIndex<>(
-                        folios,
-                        one -> one.schedule().isStuck() ? one.id().tenant() : GroupIndex.NONE,
-                        one -> 0);
+        this.agenda = new Agenda(reservations, folios);
+
         // The order is a disk format.
-        this.byEmail =
-                new GuestIndex(
-                        reservations,
-                        archive,
-                        one -> one.stay().guest().email().orElse("").toLowerCase(Locale.ROOT));
+        this.byEmail = new GuestIndex(reservations, archive, one -> one.stay().guest().address());
         this.byAccount = new GuestIndex(reservations, archive, one -> one.money().accountId());
         archive.add(reservations, kept, this::isFinished).with(aftermaths).with(folios);
         archive.add(
@@ -218,17 +196,12 @@ public final class Hotels implements ChannelState, ArchiveState {
 
     /** Queues a webhook. An event queues at most one. */
     public void announce(Reservation.Id id, String event, Moment moment) {
-        tidings.put(new Tidings(moment.sequence(), id, event, Retry.now(moment.timeNanos())));
+        tidings.put(Tidings.of(id, event, moment));
     }
 
     /** The address where the guest pays. */
     public String page(Reservation.Online online) {
         return settings.page(online.token(), online.isStripe());
-    }
-
-    private static <R> GroupIndex<R> scheduled(Records<?, R> records, ToLongFunction<R> time) {
-        return new GroupIndex<>(
-                records, one -> time.applyAsLong(one) == NEVER ? GroupIndex.NONE : 0, time);
     }
 
     private boolean isFinished(Reservation one, long nowNanos) {

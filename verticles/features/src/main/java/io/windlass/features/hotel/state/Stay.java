@@ -5,6 +5,7 @@ import io.windlass.kernel.record.PartitionKey;
 import io.windlass.kernel.record.Property;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The rooms and dates that a guest requests. */
@@ -35,7 +36,12 @@ public record Stay(
     public record Guest(
             @Property(value = "The name.", example = "Ann Lee", min = 1, max = 200) String name,
             @Property(value = "The email address.", example = "ann@example.org")
-                    Optional<String> email) {}
+                    Optional<String> email) {
+        /** The email address in lower case; empty if there is none. */
+        String address() {
+            return email.orElse("").toLowerCase(Locale.ROOT);
+        }
+    }
 
     /** Whether a day is past in every time zone. */
     public static boolean isPast(LocalDate date, long nowNanos) {

@@ -32,10 +32,11 @@ public record Tidings(long sequence, Reservation.Id reservation, String event, R
                     case NO_SHOW -> Optional.of(HotelWebhooks.NO_SHOW);
                     case DRAFT, PENDING, EXPIRED -> Optional.empty();
                 };
-        return event.map(
-                name ->
-                        new Tidings(
-                                moment.sequence(), now.id(), name, Retry.now(moment.timeNanos())));
+        return event.map(name -> of(now.id(), name, moment));
+    }
+
+    static Tidings of(Reservation.Id id, String event, Moment moment) {
+        return new Tidings(moment.sequence(), id, event, Retry.now(moment.timeNanos()));
     }
 
     /** The webhook, with the reservation as it is committed. */

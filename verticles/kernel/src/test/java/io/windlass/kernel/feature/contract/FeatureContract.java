@@ -205,21 +205,15 @@ public final class FeatureContract {
         return coverage(feature, seed, steps).events();
     }
 
-    /**
-     * Like {@link #eventsMet}, with requests to the endpoints whose path matches {@code paths}. If
-     * that begins with a method, it must match method and path.
-     */
+    /** Like {@link #eventsMet}, with requests to the endpoints whose path matches {@code paths}. */
     public static <S> Set<String> eventsMet(
             Feature<S> feature, String paths, long seed, int steps) {
         return cover(feature, paths, seed, steps).events();
     }
 
     private static <S> Coverage cover(Feature<S> feature, String paths, long seed, int steps) {
-        boolean hasMethods = Character.isUpperCase(paths.charAt(0));
-        var chosen =
-                feature.endpoints().stream()
-                        .filter(one -> (hasMethods ? name(one) : one.path()).matches(paths));
-        return cover(feature, chosen.toList(), seed, steps);
+        var all = feature.endpoints().stream().filter(e -> name(e).matches("\\w+ (" + paths + ")"));
+        return cover(feature, all.toList(), seed, steps);
     }
 
     /** Like {@link #eventsMet(Feature, String, long, int)}, for the kinds of answers. */

@@ -1,0 +1,48 @@
+package io.windlass.features.hotel.rules;
+
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Night;
+import io.windlass.features.hotel.state.RefusedRefunds;
+import io.windlass.kernel.rule.Command;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the commands that the leader sends by itself. */
+public final class DueCommands {
+    private static final int DUE_MAX = 1_000;
+
+    private DueCommands() {}
+
+    /** The due commands; those that need format 3 only if the cluster {@code isUpgraded}. */
+    public static List<Command<Hotels>> of(Hotels committed, long nowNanos, boolean isUpgraded) {
+        List<Command<Hotels>> due = new ArrayList<>();
+        for (RefusedRefunds.Refused one : committed.refused.due(committed, nowNanos, DUE_MAX)) {
+            due.add(
+                    one.isFirst()
+                            ? new AftermathCommand.NoteRefusedRefund(one.id())
+                            : new CancelReservation(one.id(), "", false, List.of()));
+        }
+        committed
+                .byEnd
+                .between(0, nowNanos, DUE_MAX)
+                .forEach(one -> due.add(new EndDraft(one.id())));
+        if (isUpgraded) {
+            List<Night.Id> unpacked = committed.nights.unpacked();
+            if (!unpacked.isEmpty()) {
+                due.add(new PackNights(unpacked));
+            }
+            committed
+                    .agenda
+                    .releases(nowNanos, DUE_MAX)
+                    .map(StayCommand.ReleaseCardMoney::new)
+                    .forEach(due::add);
+            committed
+                    .agenda
+                    .retries(nowNanos, DUE_MAX)
+                    .map(StayCommand.RetryOpenRefunds::new)
+                    .forEach(due::add);
+            due.addAll(committed.archive().due(nowNanos));
+        }
+        return due;
+    }
+}
