@@ -118,7 +118,8 @@ class MailTest {
     void aMailIsAsciiInShortLinesWithBothOfItsParts() {
         String mail =
                 content(
-                        "email_configs: [{to: 'Zoë <z@b.c>', headers: {Subject: Größe der Platte},"
+                        "email_configs: [{to: 'Zoë <z@b.c>',"
+                                + " headers: {Subject: Größe der Platte},"
                                 + " text: '{{ .CommonAnnotations.summary }}'}]",
                         Groups.of(1, "x".repeat(3_000), true));
 
