@@ -32,7 +32,7 @@ class PlacesIT {
         String before;
         try (RunningServer server = launch.startReady()) {
             add(server.client());
-            server.client().delete("/v1/businesses/b7").expect(200);
+            onlyTheCurrentTagAllowsAnEdit(server.client(), "/v1/businesses/b7");
             server.client()
                     .post(
                             "/v1/businesses/batch",
@@ -75,6 +75,25 @@ class PlacesIT {
             cluster.run("restart", Integer.toString(leader));
             assertEquals(after, search(cluster, leader));
         }
+    }
+
+    /** Ends with the business deleted. */
+    private static void onlyTheCurrentTagAllowsAnEdit(Client client, String path) {
+        String body =
+                "{\"name\":\"A\",\"latitude\":1,\"longitude\":1,\"hours\":\"%s\",\"phone\":\"1\"}";
+        String first = client.get(path).header("ETag");
+        String second =
+                client.put(ifMatch(path, first), body.formatted("24/7")).expect(200).header("ETag");
+
+        assertEquals(second, client.get(path).header("ETag"));
+        client.post(path, body.formatted("off"), "If-Match", first)
+                .problem(412, "precondition-failed", "not-executed", "never");
+        client.delete(ifMatch(path, first)).expect(412);
+        client.delete(ifMatch(path, second)).expect(200);
+    }
+
+    private static String ifMatch(String path, String tag) {
+        return path + "?if_match=" + tag.replace("\"", "%22");
     }
 
     /** They fill two pages, and their hours take the first search several rounds. */

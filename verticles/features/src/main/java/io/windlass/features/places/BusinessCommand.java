@@ -1,6 +1,9 @@
 package io.windlass.features.places;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Edit;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.rule.Moment;
@@ -8,7 +11,17 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
 
 /** The commands of businesses. Numbers 0x0501 to 0x057F, never reused. */
-sealed interface BusinessCommand extends RecordCommand<Businesses> {
+sealed interface BusinessCommand extends RecordCommand<Businesses>, Edit<Businesses> {
+    /** Wraps any of them in an {@code If-Match}. */
+    Preconditions CONDITIONS = new Preconditions("places", 0x0504);
+
+    Business.Id id();
+
+    @Override
+    default Optional<Document> edited(Businesses state) {
+        return state.find(id()).map(Document.class::cast);
+    }
+
     /** Creates or replaces a business that has no profile. */
     @Message(value = 0x0501, format = 2)
     record PutBusiness(Business.Id id, Business.Details details) implements BusinessCommand {

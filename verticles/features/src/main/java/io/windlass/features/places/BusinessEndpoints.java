@@ -52,17 +52,19 @@ final class BusinessEndpoints {
                     storing(put(504, PATH, WRITE, "Creates or replaces a business")),
                     get(505, PATH, READ, "Reads a business")
                             .asks(ShowBusiness.class, Listing.Shown.class),
-                    delete(506, PATH, WRITE, "Removes a business")
-                            .submits(RemoveBusiness.class, BusinessEvent.Removed.class));
+                    BusinessCommand.CONDITIONS.guard(
+                            delete(506, PATH, WRITE, "Removes a business")
+                                    .submits(RemoveBusiness.class, BusinessEvent.Removed.class)));
 
     private BusinessEndpoints() {}
 
     private static Endpoint<Businesses> storing(RecordEndpoint endpoint) {
-        return endpoint.submits(
-                NamedBusiness.class,
-                Listing.Shown.class,
-                (business, request) -> business.command(),
-                Success.DONE,
-                Success.CREATED);
+        return BusinessCommand.CONDITIONS.guard(
+                endpoint.submits(
+                        NamedBusiness.class,
+                        Listing.Shown.class,
+                        (business, request) -> business.command(),
+                        Success.DONE,
+                        Success.CREATED));
     }
 }

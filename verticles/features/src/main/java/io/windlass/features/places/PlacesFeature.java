@@ -3,6 +3,7 @@ package io.windlass.features.places;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.record.MessageTypes;
@@ -38,7 +39,9 @@ public final class PlacesFeature implements Feature<Businesses> {
 
     @Override
     public List<MessageType<Command<Businesses>>> commands() {
-        return MessageTypes.of(BusinessCommand.class);
+        List<MessageType<Command<Businesses>>> own = MessageTypes.of(BusinessCommand.class);
+        return Stream.concat(own.stream(), Stream.of(BusinessCommand.CONDITIONS.command(own)))
+                .toList();
     }
 
     @Override
@@ -63,7 +66,10 @@ public final class PlacesFeature implements Feature<Businesses> {
 
     @Override
     public List<? extends Rejection> rejections() {
-        return List.of(PlacesRejection.values());
+        return Stream.<Rejection>concat(
+                        Stream.of(PlacesRejection.values()),
+                        Stream.of(Preconditions.Refusal.values()))
+                .toList();
     }
 
     @Override
