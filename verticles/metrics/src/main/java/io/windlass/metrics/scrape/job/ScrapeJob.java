@@ -27,7 +27,7 @@ public record ScrapeJob(
         TargetRules rules,
         long intervalMillis,
         Section config) {
-    private static final long CHECK_NANOS = 10_000_000_000L;
+    private static final long CHECK_NANOS = 30_000_000_000L;
 
     /** Parses YAML or JSON. */
     public static JsonNode tree(byte[] bytes) {
@@ -136,7 +136,7 @@ public record ScrapeJob(
         try {
             rules.target(0, rules.discovered(address, group));
             if (System.nanoTime() - startNanos > CHECK_NANOS) {
-                throw QueryException.badData("relabeling them takes more than 10 seconds");
+                throw QueryException.badData("relabeling them takes more than 30 seconds");
             }
         } catch (QueryException wrong) {
             throw config.invalid(
