@@ -3,17 +3,24 @@ package io.windlass.server.imports;
 import io.windlass.server.cli.Subcommand;
 import io.windlass.server.cli.TargetOptions;
 import io.windlass.server.imports.places.BusinessImport;
+import io.windlass.server.imports.prometheus.MoveReport;
+import io.windlass.server.imports.prometheus.PrometheusMove;
+import io.windlass.server.imports.prometheus.PrometheusOptions;
 import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code windlass import}. */
 @Command(
@@ -23,12 +30,16 @@ import picocli.CommandLine.Parameters;
             "Money: a journal of hledger or ledger, camt.053, OFX, MT940, or CSV as banks,",
             "PayPal, Stripe and Wise export it.",
             "Businesses: CSV with a heading, GeoJSON, JSON, or XML of OpenStreetMap.",
-            "The key needs write, and for money also read and operate."
+            "Metrics: prometheus.yml, alertmanager.yml and the URL of a Prometheus, whose",
+            "history is copied; any of the three.",
+            "The key needs write, and for money and metrics also read and operate."
         })
 public final class Import extends Subcommand {
 
-    @Parameters(paramLabel = "FILE")
-    private Path file;
+    @Parameters(paramLabel = "FILE|URL", arity = "1..*")
+    private List<String> sources;
+
+    @Spec private CommandSpec spec;
 
     @Mixin private TargetOptions target;
 
@@ -45,8 +56,41 @@ public final class Import extends Subcommand {
 
     @Mixin private BankOptions bank;
 
+    @Mixin private PrometheusOptions prometheus;
+
     @Override
-    protected void run() throws IOException {
+    protected void run() throws IOException, InterruptedException {
+        boolean isMove = sources.stream().anyMatch(PrometheusMove::isSource);
+        for (OptionSpec given : spec.commandLine().getParseResult().matchedOptions()) {
+            String name = given.longestName();
+            boolean isForFile =
+                    has("bank", name) || List.of("--encoding", "--dry-run").contains(name);
+            if (isMove ? isForFile : has("prometheus", name)) {
+                throw usage(name + " is " + (isMove ? "not" : "only") + " for Prometheus");
+            }
+        }
+        if (isMove) {
+            move();
+        } else if (sources.size() > 1) {
+            throw usage("import one file of money or businesses at a time");
+        } else {
+            importFile(Path.of(sources.get(0)));
+        }
+    }
+
+    private boolean has(String mixin, String option) {
+        return spec.mixins().get(mixin).findOption(option) != null;
+    }
+
+    private void move() throws IOException, InterruptedException {
+        MoveReport report = new MoveReport(this::print, terminal().err());
+        new PrometheusMove(sources, prometheus).run(target.connect(terminal()), report, bar());
+        if (!report.isWhole()) {
+            throw new IOException("a part was not imported, see above");
+        }
+    }
+
+    private void importFile(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IOException("there is no file " + file);
         }

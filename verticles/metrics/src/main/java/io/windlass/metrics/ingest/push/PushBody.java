@@ -111,18 +111,11 @@ final class PushBody implements Exposition.Reader {
             throw new WireException("a series has no name");
         }
         Family family = family(name);
-        Labels labels = key.over(normalised(family.type(), own));
+        Map<String, String> normal = own.asMap();
+        Exposition.normalize(family.type(), normal);
+        Labels labels = key.over(Labels.of(normal));
         count(OVERHEAD_CHARS + SampleBatch.key(labels).length);
         family.values().add(new PushedValue(labels.asMap(), value));
-    }
-
-    /** A scrape of a Pushgateway writes the bound 1 as 1.0. */
-    private static Labels normalised(String type, Labels labels) {
-        String name = type.equals("summary") ? "quantile" : "le";
-        return (type.equals("summary") || type.equals("histogram"))
-                        && labels.get(name).matches("-?\\d+")
-                ? labels.with(name, labels.get(name) + ".0")
-                : labels;
     }
 
     private void count(int more) {

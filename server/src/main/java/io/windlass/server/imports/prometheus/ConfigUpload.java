@@ -1,0 +1,152 @@
+package io.windlass.server.imports.prometheus;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.windlass.server.nodeapi.NodeApi;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Uploads the files of Prometheus and Alertmanager, and the files that they name. */
+final class ConfigUpload {
+    static final String PROMETHEUS = "/v1/prometheus-config";
+
+    private static final String YAML = "application/yaml";
+    private static final String JOBS = "scrape_configs";
+    private static final int NAME_CHARS_MAX = 64;
+
+    private final PatientNode node;
+    private final MoveReport report;
+    private final String options;
+
+    ConfigUpload(PatientNode node, MoveReport report, boolean skipsUnsupported) {
+        this.node = node;
+        this.report = report;
+        this.options = "?skip_unsupported=" + skipsUnsupported;
+    }
+
+    void alertmanager(ConfigFile file) throws IOException, InterruptedException {
+        Consumer<String> warnings = report.warningsOf(file.path());
+        file.inline("global", warnings);
+        file.inline("receivers", warnings);
+        List<Path> templates = file.files("templates", warnings);
+        Set<String> names = new HashSet<>();
+        for (Path template : templates) {
+            String name = template.getFileName().toString();
+            if (!names.add(name) || !name.equals(safe(name))) {
+                throw new IOException(
+                        template + ": give it a name of its own, of letters, digits and . - _");
+            }
+            PatientNode.check(
+                    template.toString(), putFile("/v1/alert-templates/" + name, template));
+        }
+        JsonObject answer = put("/v1/alertmanager-config", file);
+        report.uploaded(
+                file.path(),
+                answer,
+                new JsonObject()
+                        .put("routes", answer.getValue("routes"))
+                        .put("receivers", answer.getValue("receivers"))
+                        .put("templates", templates.size()));
+    }
+
+    /**
+     * Makes a {@code prometheus.yml} independent of other files, and has the node check it.
+     *
+     * @param hasRoutes whether the node takes the place of its Alertmanager
+     * @return its rule files by their names on the node
+     */
+    Map<String, Path> prepare(ConfigFile file, boolean hasRoutes)
+            throws IOException, InterruptedException {
+        Consumer<String> warnings = report.warningsOf(file.path());
+        file.inline(JOBS, warnings);
+        for (Path path : file.files("scrape_config_files", warnings)) {
+            ConfigFile more = ConfigFile.read(path);
+            more.inline(JOBS, warnings);
+            JsonNode known =
+                    file.tree().hasNonNull(JOBS)
+                            ? file.tree().get(JOBS)
+                            : file.tree().putArray(JOBS);
+            if (more.tree().size() > 1
+                    || !(known instanceof ArrayNode all)
+                    || !(more.tree().path(JOBS) instanceof ArrayNode jobs)) {
+                throw new IOException(path + " may have only the list " + JOBS);
+            }
+            all.addAll(jobs);
+        }
+        Map<String, Path> rules = named(file.files("rule_files", warnings));
+        file.tree().remove(List.of("scrape_config_files", "rule_files"));
+        if (hasRoutes && file.tree().at("/alerting/alert_relabel_configs").isEmpty()) {
+            file.tree().remove("alerting");
+        }
+        put(PROMETHEUS + options + "&dry_run=true", file);
+        return rules;
+    }
+
+    /** Files of the same name get that of their directory in front. */
+    private static Map<String, Path> named(List<Path> files) throws IOException {
+        Map<String, Path> named = new LinkedHashMap<>();
+        for (Path file : files) {
+            Path own = file.getFileName();
+            boolean isShared = files.stream().filter(other -> other.endsWith(own)).count() > 1;
+            String name = safe((isShared ? file.getParent().getFileName() + "-" : "") + own);
+            if (named.put(name, file) != null) {
+                throw new IOException("two rule files would be called " + name + ": rename one");
+            }
+        }
+        return named;
+    }
+
+    private static String safe(String name) {
+        return name.substring(Math.max(0, name.length() - NAME_CHARS_MAX))
+                .replaceAll("[^\\w.-]", "_");
+    }
+
+    void prometheus(ConfigFile prepared) throws IOException, InterruptedException {
+        JsonObject answer = put(PROMETHEUS + options, prepared);
+        int jobs = answer.getJsonArray("jobs").size();
+        report.uploaded(prepared.path(), answer, JsonObject.of("jobs", jobs));
+        answer.getJsonArray("removed_jobs", new JsonArray())
+                .forEach(
+                        job -> report.warningsOf(prepared.path()).accept("removed the job " + job));
+    }
+
+    /** A refused file does not stop the others. */
+    void rules(Map<String, Path> files) throws IOException, InterruptedException {
+        for (Map.Entry<String, Path> one : files.entrySet()) {
+            Path file = one.getValue();
+            NodeApi.Response answer = putFile("/v1/alert-rules/" + one.getKey(), file);
+            if (!PatientNode.isRefusal(answer)) {
+                int groups = answer.json().getJsonArray("groups").size();
+                report.uploaded(
+                        file, answer.json(), JsonObject.of("name", one.getKey(), "groups", groups));
+            } else if (Files.readString(file)
+                    .lines()
+                    .allMatch(line -> line.matches("\\s*(#.*)?"))) {
+                report.warningsOf(file).accept("it has no rules");
+            } else {
+                report.refused(file + ": " + PatientNode.reason(answer));
+            }
+        }
+    }
+
+    private NodeApi.Response putFile(String path, Path file)
+            throws IOException, InterruptedException {
+        return node.send("PUT", path, YAML, Buffer.buffer(Files.readAllBytes(file)));
+    }
+
+    private JsonObject put(String path, ConfigFile file) throws IOException, InterruptedException {
+        NodeApi.Response answer =
+                node.send("PUT", path, NodeApi.JSON, Buffer.buffer(file.tree().toString()));
+        return PatientNode.check(file.path().toString(), answer).json();
+    }
+}
