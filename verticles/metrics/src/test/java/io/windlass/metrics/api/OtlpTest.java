@@ -291,6 +291,18 @@ class OtlpTest {
         assertEquals(new JsonObject(), export(GAUGE.formatted("@")));
     }
 
+    @Test
+    void aServiceWithALongNameLosesOnlyItsOwnPoints() throws IOException {
+        String name = "{'key':'service.name','value':{'stringValue':'" + "a".repeat(1_025) + "'}}";
+        // Closes the resource of the first metric, and opens another one.
+        String between =
+                "]}],'resource':{'attributes':[" + name + "]}},{'scopeMetrics':[{'metrics':[";
+        JsonObject answer = export(SUMMARY + between + GAUGE.formatted("@"));
+
+        assertEquals("1", answer.getJsonObject("partialSuccess").getString("rejectedDataPoints"));
+        assertEquals("load{} 1\n", stored.newest());
+    }
+
     private static byte[] gzip(byte[] plain) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {

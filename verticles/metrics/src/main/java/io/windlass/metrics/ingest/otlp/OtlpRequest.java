@@ -109,7 +109,8 @@ public final class OtlpRequest {
             if (service.containsKey(INSTANCE)) {
                 labels.put("instance", service.get(INSTANCE));
             }
-            return Optional.of(labels);
+            boolean fits = labels.values().stream().allMatch(one -> one.length() <= NAME_CHARS_MAX);
+            return fits ? Optional.of(labels) : Optional.empty();
         } catch (Untranslatable why) {
             return Optional.empty();
         }
@@ -183,7 +184,10 @@ public final class OtlpRequest {
                     "its temporality is not cumulative: set"
                             + " OTEL_EXPORTER_OTLP_METRICS_TEMPORALITY_PREFERENCE=cumulative");
         }
-        return hasTarget ? Optional.empty() : Optional.of("the name of its service is too long");
+        return hasTarget
+                ? Optional.empty()
+                : Optional.of(
+                        "its job or instance has more than " + NAME_CHARS_MAX + " characters");
     }
 
     private void point(
