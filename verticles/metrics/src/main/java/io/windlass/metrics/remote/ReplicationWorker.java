@@ -52,6 +52,7 @@ public final class ReplicationWorker {
     /** Starts; call once the samples of earlier runs are readable and before new ones arrive. */
     public Future<Void> start() {
         if (nodes.others().isEmpty()) {
+            holding.giveUp();
             return Future.succeededFuture();
         }
         ReplicaLink link = nodes.links().apply(PeerLink.SAMPLES.number());
@@ -62,6 +63,7 @@ public final class ReplicationWorker {
                             copies.begin();
                             return copies;
                         })
+                .onFailure(trouble -> holding.giveUp())
                 .map(
                         copies -> {
                             link.open((node, message) -> received(copies, node, message));

@@ -19,12 +19,14 @@ public final class SampleHolding {
     private final Path marker;
     private volatile Optional<SampleReplication> replication = Optional.empty();
     private volatile boolean isPartial;
+    private volatile boolean willReplicate;
     private boolean isMarked;
     private boolean hasDropped;
 
     /** Reads the state from the directory of the samples, before any store makes it. */
     public SampleHolding(ClusterPeers nodes, Path directory) {
         this.nodes = nodes;
+        this.willReplicate = !nodes.others().isEmpty();
         this.marker = directory.resolve(PARTIAL);
         this.isMarked = Files.exists(marker);
         this.isPartial = isMarked || (!nodes.others().isEmpty() && !Files.exists(directory));
@@ -45,8 +47,7 @@ public final class SampleHolding {
 
     /** Whether this node is fetching samples that it may have missed from a node that answers. */
     public boolean isCatchingUp() {
-        return isHolder()
-                && replication.map(SampleReplication::isBehind).orElse(!nodes.others().isEmpty());
+        return isHolder() && replication.map(SampleReplication::isBehind).orElse(willReplicate);
     }
 
     /** Whether this node has all samples that it can know of. */
@@ -75,6 +76,11 @@ public final class SampleHolding {
     /** The other nodes that answer, and say that they have all samples. */
     public List<String> complete() {
         return replication.map(SampleReplication::complete).orElse(List.of());
+    }
+
+    /** Notes that the replication could not start, so that queries do not wait for it. */
+    void giveUp() {
+        willReplicate = false;
     }
 
     /** Called once, before the first turn. */

@@ -49,7 +49,8 @@ public final class StoreRun {
     }
 
     public void start() {
-        keeper.executeBlocking(retention).onFailure(this::failed);
+        // The retention may have changed, and days have aged, while the node was away.
+        keep();
         timers =
                 List.of(
                         vertx.setPeriodic(WRITE_MILLIS, timer -> write()),

@@ -171,19 +171,13 @@ class SameAnswerTest extends ThreeStores {
     @Test
     void samplesOfALostDiskReachTheNodeThatNeverFetchedThem() throws IOException {
         startAll();
-        stop("b");
-        stop("c");
+        isLost = message -> message.from().equals("a") && message.to().equals("c");
+        pass(20);
         add("a", 0, "x", now);
-        start("b");
-        isLost = message -> message.message()[0] == PAGE && message.from().equals("a");
-        start("c");
-        pass(5);
-        isLost = message -> message.message()[0] == PAGE && message.to().equals("c");
-        pass(15);
+        pass(1);
         stop("a");
         replaceDisk("a");
         isLost = message -> message.message()[0] == PAGE && message.from().equals("a");
-        pass(30);
 
         start("a");
         pass(5);
