@@ -42,19 +42,8 @@ class BookingSiteIT {
 
     @Test
     void theScriptOfTheManualBooksWithAUsersToken(@TempDir Path profile) throws IOException {
-        String script;
-        try (InputStream page = getClass().getResourceAsStream("/manual/hotel.md")) {
-            script =
-                    new String(page.readAllBytes(), StandardCharsets.UTF_8)
-                            .split("```js\n", -1)[1]
-                            .split("```", -1)[0];
-        }
         try (Browser browser = new Browser(profile)) {
-            browser.visit(ann.base().resolve("/health/live"), "true");
-
-            browser.evaluate(
-                    "const node = '%s', token = '%s'; void (async () => { %s })()"
-                            .formatted(ann.base(), ann.key(), script));
+            runScript("hotel.md", browser);
 
             browser.arrive("document.querySelector('[name=card_number]') !== null");
         }
@@ -62,6 +51,37 @@ class BookingSiteIT {
                 .get("/v1/reservations?email=ann@example.org")
                 .has("/reservations/0/status", "PENDING")
                 .has("/reservations/0/total", "360.00");
+    }
+
+    @Test
+    void theScriptOfTheManualFindsOpenBusinessesWithAUsersToken(@TempDir Path profile)
+            throws IOException {
+        String bar =
+                "{\"name\":\"%s\",\"latitude\":48.2079,\"longitude\":16.3713,\"hours\":\"%s\"}";
+        node.owner().put("/v1/businesses/a", bar.formatted("Shut", "closed")).expect(201);
+        node.owner().put("/v1/businesses/b", bar.formatted("<b>Loos", "24/7")).expect(201);
+        try (Browser browser = new Browser(profile)) {
+            runScript("places.md", browser);
+
+            browser.await("document.querySelector('li')?.textContent === '<b>Loos, 188 m'");
+        }
+        ann.get("/v1/businesses/a").expect(200);
+        ann.delete("/v1/businesses/a").expect(403);
+    }
+
+    /** Starts the first script of a page of the manual, with Ann's token. */
+    private static void runScript(String name, Browser browser) throws IOException {
+        String script;
+        try (InputStream page = BookingSiteIT.class.getResourceAsStream("/manual/" + name)) {
+            script =
+                    new String(page.readAllBytes(), StandardCharsets.UTF_8)
+                            .split("```js\n", -1)[1]
+                            .split("```", -1)[0];
+        }
+        browser.visit(ann.base().resolve("/health/live"), "true");
+        browser.evaluate(
+                "const node = '%s', token = '%s'; void (async () => { %s })()"
+                        .formatted(ann.base(), ann.key(), script));
     }
 
     @Test
