@@ -39,6 +39,10 @@ class EveryRouteIT {
             Map.of(
                     "POST /v1/reservations",
                     List.of("hotel:write", "wallet:write"),
+                    "POST /v1/reservations/h1%3A1k9x/change",
+                    List.of("hotel:write", "wallet:write"),
+                    "POST /v1/reservations/h1%3A1k9x/refund",
+                    List.of("hotel:operate", "wallet:operate"),
                     "PUT /v1/accounts/alice",
                     List.of("wallet:operate"));
 
@@ -155,11 +159,24 @@ class EveryRouteIT {
     }
 
     @Test
-    void theTokenOfAnotherUserReachesOnlyTheTopOfALeaderboard() {
+    void theTokenOfAnotherUserReachesOnlyWhatIsOpenToEveryUser() {
         Client user = node.token(node.key(2, "read", "write"), "user=zz");
 
         assertEquals(
-                List.of("GET /v1/leaderboards/chess", "GET /v1/leaderboards/chess/seasons"),
+                List.of(
+                        "GET /v1/hotels/h1",
+                        "GET /v1/hotels/h1/room-types/double",
+                        "GET /v1/hotels/h1/availability?from=2027-03-01&to=2027-03-04",
+                        "GET /v1/hotels",
+                        "GET /v1/hotels/h1/room-types",
+                        "POST /v1/reservations/draft",
+                        "POST /v1/reservations",
+                        "GET /v1/leaderboards/chess",
+                        "GET /v1/leaderboards/chess/seasons",
+                        "GET /v1/businesses/cafe-central",
+                        "GET /v1/search/nearby?latitude=48.21&longitude=16.37",
+                        "GET /v1/search/nearest?latitude=48.21&longitude=16.37",
+                        "GET /v1/search/within?bbox=16.3%2C48.1%2C16.4%2C48.3"),
                 served(user));
     }
 

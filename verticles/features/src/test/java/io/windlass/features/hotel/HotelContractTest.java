@@ -24,7 +24,8 @@ class HotelContractTest {
                     "/v1/hotels.*",
                     OPENING + "|/v1/reservations(/draft|/[^/]*|.*/cancel)?",
                     OPENING
-                            + "|(?<=PUT ).*taxes|.*/(draft|change|change/simulate|availability|refund)");
+                            + "|(?<=PUT ).*taxes"
+                            + "|.*/(draft|change|change/simulate|availability|refund)");
     private static final String PAID_EVENTS =
             "(Confirmed|Restored) hotel|.*Settled|.*Refund.*|Card.*"
                     + "|ChangePaying|CancelledInParts|AttendanceNoted";
