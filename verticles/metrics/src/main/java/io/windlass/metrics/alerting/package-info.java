@@ -6,8 +6,8 @@
  *        | RoundCall, to the leader, about once a second
  *   AlertRounds ---- AlertState  what the entries mean
  *        |----- Evaluation  rules over samples: which alerts are pending, firing, resolved
- *        |----- Dispatcher  which groups of alerts need a message
- *        |----- entries change, if nobody else has changed them meanwhile
+ *        |----- Dispatcher  which groups of alerts need a message: by RouteNode, Muting and timers
+ *        |----- RoundCommit entries change, unless another leader has changed them meanwhile
  *        `----- Deliveries  mail, webhooks, phone; removes the entry after delivery
  * </pre>
  *
