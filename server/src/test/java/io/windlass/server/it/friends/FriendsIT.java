@@ -136,6 +136,24 @@ class FriendsIT {
     }
 
     @Test
+    void theUsersOfAllPartitionsAreListedByIdAndAnOldEditIsRefused() {
+        List.of("list-d", "list-a", "list-c", "list-b")
+                .forEach(user -> http.put("/v1/users/" + user, "{}").expect(201));
+        // when
+        Got first = http.get("/v1/users?prefix=list-&limit=3").expect(200);
+        Got last = http.get("/v1/users?prefix=list-&cursor=" + first.at("/next_cursor"));
+        // then
+        assertEquals(
+                List.of("list-a", "list-b", "list-c"), first.json().findValuesAsText("user_id"));
+        assertEquals(List.of("list-d"), last.json().findValuesAsText("user_id"));
+        String edit =
+                "/v1/users/list-a?if_match="
+                        + http.get("/v1/users/list-a").header("ETag").replace("\"", "%22");
+        http.put(edit, "{\"name\":\"A\"}").expect(200);
+        http.put(edit, "{\"name\":\"B\"}").expect(412);
+    }
+
+    @Test
     void aThousandLocationsFitOneRequestAndABadOneIsNamed() {
         String one =
                 "{\"user\":\"%s\",\"latitude\":37.5123456,\"longitude\":127.1234567,\"accuracy_m\":%d}";

@@ -7,6 +7,7 @@ import io.windlass.features.friends.state.UserId;
 import io.windlass.features.friends.state.UserProfile;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
@@ -29,6 +30,8 @@ import java.util.Optional;
 final class FriendsEndpoints {
     static final String SAME_USER = "same-user";
 
+    static final Preconditions CONDITIONS = new Preconditions(FriendsFeature.NAME, 0x040E);
+
     private static final String USER = "/v1/users/{user_id}";
     private static final String FRIEND = USER + "/friends/{friend_id}";
     private static final Result PROFILE =
@@ -39,7 +42,8 @@ final class FriendsEndpoints {
 
     static final List<Endpoint<Friends>> ALL =
             List.of(
-                    putUser(),
+                    CONDITIONS.guard(putUser()),
+                    ListUsers.endpoint(PROFILE),
                     findUser(),
                     befriend(),
                     unfriend(),

@@ -3,8 +3,10 @@ package io.windlass.features.friends;
 import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Pair;
+import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Glossary;
@@ -86,7 +88,9 @@ public final class FriendsFeature implements Feature<Friends>, Signals<Friends> 
 
     @Override
     public List<MessageType<Command<Friends>>> commands() {
-        return MessageTypes.of(FriendsCommand.class);
+        List<MessageType<Command<Friends>>> own = MessageTypes.of(FriendsCommand.class);
+        return Stream.concat(own.stream(), Stream.of(FriendsEndpoints.CONDITIONS.command(own)))
+                .toList();
     }
 
     @Override
@@ -107,8 +111,11 @@ public final class FriendsFeature implements Feature<Friends>, Signals<Friends> 
     }
 
     @Override
-    public List<FriendsRejection> rejections() {
-        return List.of(FriendsRejection.values());
+    public List<Rejection> rejections() {
+        return Stream.<Rejection>concat(
+                        Stream.of(FriendsRejection.values()),
+                        Stream.of(Preconditions.Refusal.values()))
+                .toList();
     }
 
     @Override

@@ -28,6 +28,7 @@ final class FriendsGlossary {
                     type: The type of the object in GeoJSON.
                     updated_at: The time of the friend's last position.
                     user: The id of the user.
+                    users: The users, by id.
                     user_id: The id of the user.
                     """);
 

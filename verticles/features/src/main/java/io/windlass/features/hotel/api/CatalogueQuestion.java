@@ -14,6 +14,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;

@@ -7,6 +7,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Survey;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
@@ -14,11 +15,8 @@ import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
 
 /** Lists the hotels of a tenant by id. They have no index, so a worker reads them. */
 record ListHotels(
@@ -50,29 +48,31 @@ record ListHotels(
 
     @Override
     public List<Hotel.Told> part(Cut cut, Moment moment) {
-        TreeMap<String, Hotel.Told> first = new TreeMap<>();
-        HotelTerms.forEachHotel(
-                cut,
-                hotel -> {
-                    String id = hotel.id().hotelId();
-                    if (hotel.id().tenant() == tenant
-                            && id.startsWith(prefix.orElse(""))
-                            && id.compareTo(cursor.orElse("")) > 0) {
-                        first.put(id, hotel.told());
-                    }
-                    if (first.size() > limit + 1) {
-                        first.pollLastEntry();
-                    }
-                });
-        return List.copyOf(first.values());
+        return Pages.first(
+                all ->
+                        HotelTerms.forEachHotel(
+                                cut,
+                                hotel -> {
+                                    if (hotel.id().tenant() == tenant) {
+                                        all.accept(hotel.told());
+                                    }
+                                }),
+                ListHotels::id,
+                prefix,
+                cursor,
+                limit);
     }
 
     @Override
     public Answer join(List<List<Hotel.Told>> parts) {
-        Function<Hotel.Told, String> id = one -> one.id().hotelId();
-        List<Hotel.Told> all =
-                parts.stream().flatMap(List::stream).sorted(Comparator.comparing(id)).toList();
+        List<Hotel.Told> all = Pages.joined(parts, ListHotels::id);
         return Answer.done(
-                new HotelList(all.stream().limit(limit).toList(), Pages.next(all, limit, id)));
+                new HotelList(
+                        all.stream().limit(limit).toList(),
+                        Pages.next(all, limit, ListHotels::id)));
+    }
+
+    private static String id(Hotel.Told one) {
+        return one.id().hotelId();
     }
 }

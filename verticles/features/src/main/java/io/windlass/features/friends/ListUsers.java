@@ -1,0 +1,82 @@
+package io.windlass.features.friends;
+
+import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.UserProfile;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Result;
+import io.windlass.kernel.field.Shapes;
+import io.windlass.kernel.query.Survey;
+import io.windlass.kernel.record.Pages;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordRequest;
+import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.Cut;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Lists the users of a tenant who have a profile, by id. They have no index, so a worker reads
+ * them.
+ */
+record ListUsers(
+        @Tenant int tenant,
+        @Property(value = "The start of the ids.", example = "u") Optional<String> prefix,
+        @Pages.Limit int limit,
+        @Pages.Cursor Optional<String> cursor)
+        implements Survey<List<UserProfile>> {
+    static Endpoint<Friends> endpoint(Result profile) {
+        String path = "/v1/users";
+        RecordRequest<ListUsers> form =
+                RecordRequest.of(ListUsers.class, Endpoint.Method.GET, path);
+        Result page =
+                Result.of(
+                        Result.Member.of("users", Shapes.list(profile)),
+                        Result.Member.of("next_cursor", Shapes.text("u1")).orNull());
+        return new Endpoint<>(
+                413,
+                Endpoint.Method.GET,
+                path,
+                Endpoint.Scope.READ,
+                "Lists the users who have a profile",
+                form.fields(),
+                Optional.empty(),
+                new Verb.Scan<>(page, form::read));
+    }
+
+    @Override
+    public List<UserProfile> part(Cut cut, Moment moment) {
+        return Pages.first(
+                all ->
+                        UserProfile.ROWS.forEach(
+                                cut,
+                                user -> {
+                                    if (user.id().tenant() == tenant) {
+                                        all.accept(user);
+                                    }
+                                }),
+                ListUsers::id,
+                prefix,
+                cursor,
+                limit);
+    }
+
+    @Override
+    public Answer join(List<List<UserProfile>> parts) {
+        List<UserProfile> all = Pages.joined(parts, ListUsers::id);
+        return Answer.done(
+                out -> {
+                    out.list("users", all.stream().limit(limit).toList());
+                    Pages.next(all, limit, ListUsers::id)
+                            .ifPresentOrElse(
+                                    next -> out.text("next_cursor", next),
+                                    () -> out.absent("next_cursor"));
+                });
+    }
+
+    private static String id(UserProfile one) {
+        return one.id().userId();
+    }
+}
