@@ -6,9 +6,11 @@ import io.windlass.edge.locations.PlacedTrails;
 import io.windlass.edge.locations.TrailHolders;
 import io.windlass.edge.locations.TrailMeters;
 import io.windlass.edge.locations.TrailPeers;
+import io.windlass.edge.locations.TrailPositions;
 import io.windlass.edge.locations.TrailStore;
 import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.partitions.NodePartitions;
@@ -70,5 +72,13 @@ final class Histories {
                 directory,
                 (peers, own) ->
                         new TrailStore(vertx, new SystemClock(), peers, own, days, share, meters));
+    }
+
+    /** The last locations in {@code trails}, for a new leader. */
+    Positions lastPlaces(Optional<PlacedTrails> trails) {
+        long freshNanos = config.friends().rules().inactiveNanos();
+        return trails.<Positions>map(
+                        store -> new TrailPositions(store, new SystemClock(), freshNanos))
+                .orElse(Positions.NONE);
     }
 }

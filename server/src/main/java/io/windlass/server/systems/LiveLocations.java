@@ -6,7 +6,6 @@ import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerLink;
 import io.windlass.edge.external.kafka.KafkaTrails;
 import io.windlass.edge.locations.PlacedTrails;
-import io.windlass.edge.locations.TrailPositions;
 import io.windlass.edge.locations.TrailStore;
 import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.edge.node.routing.NodeService;
@@ -15,7 +14,6 @@ import io.windlass.edge.node.signals.SignalRoutes;
 import io.windlass.features.friends.FriendsFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.ReplicaLink;
-import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.locations.Trails;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.Systems;
@@ -92,14 +90,7 @@ public final class LiveLocations {
                 config.friends().rules(),
                 topic.<Trails>map(sent -> sent).orElseGet(this::files),
                 engines.positions(vertx, config.friends().hasRedis())
-                        .orElseGet(this::lastOfHistory));
-    }
-
-    private Positions lastOfHistory() {
-        long freshNanos = config.friends().rules().inactiveNanos();
-        return trails.<Positions>map(
-                        store -> new TrailPositions(store, new SystemClock(), freshNanos))
-                .orElse(Positions.NONE);
+                        .orElseGet(() -> histories.lastPlaces(trails)));
     }
 
     /** Starts routing signals between clients and partitions. */

@@ -155,8 +155,7 @@ class FriendsIT {
 
     @Test
     void aThousandLocationsFitOneRequestAndABadOneIsNamed() {
-        String one =
-                "{\"user\":\"%s\",\"latitude\":37.5123456,\"longitude\":127.1234567,\"accuracy_m\":%d}";
+        String one = "{\"user\":\"%s\",\"latitude\":37.5,\"longitude\":127.1,\"accuracy_m\":%d}";
         List<String> all =
                 new ArrayList<>(Collections.nCopies(1_000, one.formatted("k".repeat(256), 12)));
         http.post("/v1/locations", "{\"locations\":" + all + "}")

@@ -61,8 +61,7 @@ final class FriendsEndpoints {
             @Property("The precision with which the friend sees the user's location.")
                     Optional<Precision> precision,
             @Property(
-                            value =
-                                    "The time when the user stops sharing with the friend; null for never.",
+                            value = "The time when the user stops sharing; null for never.",
                             example = "2027-03-01T00:00:00.000000000Z")
                     Optional<Long> expiresAtNanos) {}
 

@@ -14,9 +14,6 @@ import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
-import io.windlass.kernel.signal.Outbox;
-import io.windlass.kernel.signal.SignalDesk;
-import io.windlass.kernel.signal.SignalView;
 import io.windlass.kernel.signal.Signals;
 import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.locations.Trails;
@@ -28,7 +25,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Declares the tables, messages, endpoints and signals of nearby friends. */
-public final class FriendsFeature implements Feature<Friends>, Signals<Friends> {
+public final class FriendsFeature implements Feature<Friends> {
     static final String NAME = "friends";
 
     /** The maximum number of due commands per poll. */
@@ -162,24 +159,6 @@ public final class FriendsFeature implements Feature<Friends>, Signals<Friends> 
 
     @Override
     public Optional<Signals<Friends>> signals() {
-        return Optional.of(this);
-    }
-
-    @Override
-    public SignalView view(Friends committed, int partition, int partitions) {
-        PositionExchange exchange =
-                new PositionExchange(
-                        positions,
-                        shown ->
-                                committed
-                                        .user(shown)
-                                        .filter(user -> user.home(partitions) == partition));
-        return new PositionView(
-                committed.graph(), committed, trails, exchange, rules.inactiveNanos());
-    }
-
-    @Override
-    public SignalDesk desk(int partitions, Outbox<Integer> out) {
-        return new LiveDesk(partitions, rules, out);
+        return Optional.of(new LiveSignals(rules, trails, positions));
     }
 }

@@ -11,7 +11,7 @@ final class FriendsGlossary {
                     accuracy_m: The accuracy of the position in metres.
                     coordinates: The longitude and latitude in degrees.
                     distance_m: The distance between user and friend in metres.
-                    expires_at: The time when the user stops sharing with the friend; null for never.
+                    expires_at: The time when the user stops sharing; null for never.
                     features: The positions, oldest first.
                     friend_id: The id of the friend.
                     friends: The friends within the radius.

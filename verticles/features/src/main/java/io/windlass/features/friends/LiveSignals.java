@@ -1,0 +1,31 @@
+package io.windlass.features.friends;
+
+import io.windlass.features.friends.state.Friends;
+import io.windlass.kernel.signal.Outbox;
+import io.windlass.kernel.signal.SignalDesk;
+import io.windlass.kernel.signal.SignalView;
+import io.windlass.kernel.signal.Signals;
+import io.windlass.kernel.spi.locations.Positions;
+import io.windlass.kernel.spi.locations.Trails;
+
+/** Creates the views and desks of live locations. */
+record LiveSignals(LiveRules rules, Trails trails, Positions positions)
+        implements Signals<Friends> {
+    @Override
+    public SignalView view(Friends committed, int partition, int partitions) {
+        PositionExchange exchange =
+                new PositionExchange(
+                        positions,
+                        shown ->
+                                committed
+                                        .user(shown)
+                                        .filter(user -> user.home(partitions) == partition));
+        return new PositionView(
+                committed.graph(), committed, trails, exchange, rules.inactiveNanos());
+    }
+
+    @Override
+    public SignalDesk desk(int partitions, Outbox<Integer> out) {
+        return new LiveDesk(partitions, rules, out);
+    }
+}
