@@ -69,8 +69,27 @@ class BookingSiteIT {
         ann.delete("/v1/businesses/a").expect(403);
     }
 
-    /** Starts the first script of a page of the manual, with Ann's token. */
-    private static void runScript(String name, Browser browser) throws IOException {
+    @Test
+    void theScriptOfTheManualShowsFriendsWithAUsersToken(@TempDir Path profile) throws IOException {
+        node.owner().put("/v1/users/ann/friends/ben", "{}").expect(201);
+        String ben = "{\"locations\":[{\"user\":\"ben\",\"latitude\":%s,\"longitude\":127}]}";
+        node.owner().post("/v1/locations", ben.formatted(37.51)).expect(200);
+        try (Browser browser = new Browser(profile)) {
+            runScript(
+                    "friends.md",
+                    browser,
+                    "navigator.geolocation.watchPosition = (then) =>",
+                    "then({coords: {latitude: 37.5, longitude: 127}});");
+
+            browser.await("document.querySelector('ul')?.textContent === 'ben, 1112 m'");
+            node.owner().post("/v1/locations", ben.formatted(38)).expect(200);
+            browser.await("document.querySelector('ul').textContent === ''");
+        }
+    }
+
+    /** Starts the first script of a page of the manual, with Ann's token, after {@code before}. */
+    private static void runScript(String name, Browser browser, String... before)
+            throws IOException {
         String script;
         try (InputStream page = BookingSiteIT.class.getResourceAsStream("/manual/" + name)) {
             script =
@@ -81,7 +100,7 @@ class BookingSiteIT {
         browser.visit(ann.base().resolve("/health/live"), "true");
         browser.evaluate(
                 "const node = '%s', token = '%s'; void (async () => { %s })()"
-                        .formatted(ann.base(), ann.key(), script));
+                        .formatted(ann.base(), ann.key(), String.join(" ", before) + script));
     }
 
     @Test
