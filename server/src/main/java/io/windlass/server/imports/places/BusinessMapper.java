@@ -61,7 +61,12 @@ final class BusinessMapper {
                 entry.texts("displaynametext")
                         .findFirst()
                         .or(() -> entry.first(BusinessField.NAME));
-        if (name.isEmpty() && id.filter(OSM_ID.asMatchPredicate()).isPresent()) {
+        // Osmium's short ids, such as n7, are ordinary ones in a table.
+        boolean isElement =
+                id.filter(OSM_ID.asMatchPredicate())
+                        .filter(text -> place.isPresent() || text.contains("/"))
+                        .isPresent();
+        if (name.isEmpty() && isElement) {
             return Item.skipped(where, "no name");
         }
         id.ifPresent(text -> business.put("business_id", text));

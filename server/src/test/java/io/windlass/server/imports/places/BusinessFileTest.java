@@ -224,6 +224,7 @@ class BusinessFileTest {
         Item bench = items("@id\t@type\t@lat\t@lon\tname\n7\tnode\t1\t2\t\n").get(0);
 
         assertEquals(Item.skipped("line 2", "no name"), bench);
+        assertTrue(items("id,name,lat,lon\na1,,1,2\n").get(0).isRead(), "the node refuses it");
     }
 
     private List<Item> items(String text) throws IOException {
