@@ -41,7 +41,9 @@ public final class ReplyCodec {
     public ReplyCodec(Iterable<? extends Rejection> known) {
         for (Rejection rejection : known) {
             Rejection other = rejections.put(rejection.number(), rejection);
-            Invariant.hold(other == null, "two refusals have the number " + rejection.number());
+            Invariant.hold(
+                    other == null || other.equals(rejection),
+                    "two refusals have the number " + rejection.number());
         }
         for (Answer.Success success : Answer.Success.values()) {
             successes.put(success.status(), success);
