@@ -36,8 +36,7 @@ final class SearchRequest {
     private @interface Category {}
 
     @Property(
-            value =
-                    "Only businesses whose name contains these words; ignores case and accents.",
+            value = "Only businesses whose name contains these words; ignores case and accents.",
             example = "central",
             min = 1,
             max = 200)
