@@ -27,7 +27,7 @@ public final class Codecs {
             commands.put(feature, new CommandCodec<>(feature));
             rejections.addAll(feature.rejections());
         }
-        this.replies = new ReplyCodec(rejections.stream().distinct().toList());
+        this.replies = new ReplyCodec(rejections);
         this.values = new ValueCodec(all, replies);
     }
 
