@@ -10,6 +10,7 @@ import io.windlass.kernel.feature.contract.LentTables;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.server.systems.Features;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -123,6 +124,42 @@ class FeatureContractTest {
                     "ParcelsConfirmed",
                     "ParcelsOverdue");
 
+    /**
+     * Only a cluster that writes format 2 logs these; {@code RunParityProperties} and the
+     * simulation have them.
+     */
+    private static final Set<String> OF_FORMAT_2 =
+            Set.of(
+                    "BranchEnded",
+                    "BranchPaid",
+                    "CreditDecided",
+                    "GroupEnded",
+                    "GroupHeard",
+                    "TransferEnded",
+                    "TransferReserved");
+
+    /** Events that random requests do not reach, each with a test that does. */
+    private static final Map<String, String> OF_TESTS =
+            Map.of(
+                    "MembersPurged",
+                    "RangeRemovalTest",
+                    "SharingExpired",
+                    "FriendshipModelTest",
+                    "Archived payment",
+                    "ArchivedPaymentsTest",
+                    "Restored payment",
+                    "ArchivedPaymentsTest",
+                    "GroupPushed",
+                    "MetricsIT",
+                    "NewerEntriesChanged",
+                    "EntriesTest",
+                    "RetentionSet",
+                    "SharedRetentionTest",
+                    "KeyExpirySet",
+                    "KeysTest",
+                    "KeyRemoved",
+                    "KeysTest");
+
     @BeforeAll
     static void currenciesAreLent() {
         LentTables.lend(new WalletFeature());
@@ -157,6 +194,8 @@ class FeatureContractTest {
                                                     || INDEXED.contains(name)
                                                     || OF_QUEUE.contains(name)
                                                     || TRANSACTIONAL.matcher(name).matches()
+                                                    || OF_FORMAT_2.contains(name)
+                                                    || OF_TESTS.containsKey(name)
                                                     || HELD.contains(name));
                     assertEquals(Set.of(), missing);
                 });
