@@ -1,5 +1,6 @@
 package io.windlass.metrics;
 
+import io.windlass.metrics.ingest.Exposition;
 import io.windlass.metrics.ingest.Fields;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matcher;
@@ -13,6 +14,7 @@ import io.windlass.metrics.tsdb.WireReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +44,8 @@ public final class RemoteRead {
     private final List<Matcher> selector;
     private final Map<String, String> external;
 
+    private Map<String, String> types = Map.of();
+
     /** A compressed body of remote_write and its number of samples. */
     public record Write(byte[] body, int samples) {}
 
@@ -58,6 +62,15 @@ public final class RemoteRead {
             throw new IOException(selector + ": " + malformed.getMessage(), malformed);
         }
         this.external = external;
+    }
+
+    /**
+     * Spells {@code le} and {@code quantile} as scrapes do, so that the copied series go on.
+     *
+     * @param scraped the type of each metric that Prometheus scrapes
+     */
+    public void normalize(Map<String, String> scraped) {
+        types = scraped;
     }
 
     /** The names of the external labels that a stored series has itself, with the same value. */
@@ -117,15 +130,30 @@ public final class RemoteRead {
     }
 
     private byte[] labels(Fields series, Set<String> own) {
+        Map<String, String> all = new LinkedHashMap<>();
+        series.each(1, label -> all.put(label.text(1), label.text(2)));
+        all.entrySet()
+                .removeIf(
+                        one ->
+                                !own.contains(one.getKey())
+                                        && one.getValue().equals(external.get(one.getKey())));
+        String metric = all.getOrDefault(Labels.METRIC, "");
+        // A recording rule passes on the buckets of the scrapes.
+        boolean isRecorded = !types.isEmpty() && metric.contains(":");
+        Exposition.normalize(
+                isRecorded
+                        ? "histogram"
+                        : types.getOrDefault(metric.replaceFirst("_bucket$", ""), ""),
+                all);
         ProtobufBuffer labels = new ProtobufBuffer();
-        series.each(
-                1,
-                label -> {
-                    String name = label.text(1);
-                    if (own.contains(name) || !label.text(2).equals(external.get(name))) {
-                        labels.field(FIRST, label.toBytes());
-                    }
-                });
+        all.forEach(
+                (name, value) ->
+                        labels.field(
+                                FIRST,
+                                new ProtobufBuffer()
+                                        .field(FIRST, name)
+                                        .field(Fields.tag(2, Fields.BYTES), value)
+                                        .toBytes()));
         return labels.toBytes();
     }
 

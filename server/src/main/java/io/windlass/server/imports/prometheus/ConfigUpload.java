@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Uploads the files of Prometheus and Alertmanager, and the files that they name. */
 final class ConfigUpload {
@@ -23,6 +26,8 @@ final class ConfigUpload {
     private static final String YAML = "application/yaml";
     private static final String JOBS = "scrape_configs";
     private static final int NAME_CHARS_MAX = 64;
+    private static final Pattern WHOLE_BOUND =
+            Pattern.compile("(?<=[{,\\s])(le|quantile) *(=|!=) *(\\\\?\"|'{1,2})(-?\\d{1,6})\\3");
 
     private final PatientNode node;
     private final MoveReport report;
@@ -124,7 +129,8 @@ final class ConfigUpload {
     void rules(Map<String, Path> files) throws IOException, InterruptedException {
         for (Map.Entry<String, Path> one : files.entrySet()) {
             Path file = one.getValue();
-            NodeApi.Response answer = putFile("/v1/alert-rules/" + one.getKey(), file);
+            NodeApi.Response answer =
+                    node.send("PUT", "/v1/alert-rules/" + one.getKey(), YAML, ruleText(file));
             if (!PatientNode.isRefusal(answer)) {
                 int groups = answer.json().getJsonArray("groups").size();
                 report.uploaded(
@@ -137,6 +143,31 @@ final class ConfigUpload {
                 report.refused(file + ": " + PatientNode.reason(answer));
             }
         }
+    }
+
+    /** Lets a rule that names a whole bound match its normalized spelling too. */
+    private Buffer ruleText(Path file) throws IOException {
+        // This charset keeps every byte.
+        Matcher bounds = WHOLE_BOUND.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+        String text =
+                bounds.replaceAll(
+                        bound -> {
+                            String either =
+                                    "%1$s%2$s~%3$s%4$s|%4$s[.]0%3$s"
+                                            .formatted(
+                                                    bound.group(1),
+                                                    bound.group(2).charAt(0),
+                                                    bound.group(3),
+                                                    bound.group(4));
+                            report.warningsOf(file)
+                                    .accept(
+                                            bound.group()
+                                                    + " is imported as "
+                                                    + either
+                                                    + ", since scrapes add .0");
+                            return Matcher.quoteReplacement(either);
+                        });
+        return Buffer.buffer(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     private NodeApi.Response putFile(String path, Path file)

@@ -53,6 +53,12 @@ final class HistoryCopy {
         }
     }
 
+    /** The node takes over the scrapes: see {@link RemoteRead#normalize}. */
+    void continueInScrapes() throws IOException {
+        Map<String, String> types = source.types();
+        selectors.values().forEach(read -> read.normalize(types));
+    }
+
     /** The samples that were read and sent. */
     long samples() {
         return samples;

@@ -93,6 +93,9 @@ public final class PrometheusMove {
         boolean isScraping =
                 !PatientNode.isRefusal(
                         node.send("GET", ConfigUpload.PROMETHEUS, NodeApi.JSON, Buffer.buffer()));
+        if (history.isPresent() && (isScraping || prometheus.isPresent())) {
+            history.get().continueInScrapes();
+        }
         Optional<Long> end =
                 options.toMillis.isEmpty() && isScraping && history.isPresent()
                         ? cutover(node)

@@ -49,6 +49,15 @@ final class PrometheusServer {
                         .contains("native-histograms");
     }
 
+    /** The type of each metric that it scrapes. */
+    Map<String, String> types() throws IOException {
+        Map<String, String> types = new TreeMap<>();
+        data("metadata")
+                .properties()
+                .forEach(one -> types.put(one.getKey(), one.getValue().at("/0/type").asText()));
+        return types;
+    }
+
     /** Whether it may have a sample up to that time; it answers by whole blocks. */
     boolean hasSamplesUntil(long toMillis) throws IOException {
         return !data("labels?" + range(0, toMillis)).isEmpty();

@@ -22,7 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** Follows the page "Move from Prometheus" with a real Prometheus and a real Alertmanager. */
 class MoveFromPrometheusIT {
     private static final String PAGE =
-            "disk_used{disk=\"a\"} %1$d\ndisk_used{disk=\"c\"} %1$d\ndebug_calls 1\n";
+            """
+            disk_used{disk="a"} %1$d
+            disk_used{disk="c"} %1$d
+            # TYPE wait histogram
+            wait_bucket{le="1"} 8
+            wait_bucket{le="+Inf"} 10
+            # TYPE debug_calls gauge
+            debug_calls 1
+            """;
 
     private final long start = System.currentTimeMillis() / 1_000;
 
@@ -104,7 +112,8 @@ class MoveFromPrometheusIT {
                                 directory.resolve("prometheus.yml").toString(),
                                 directory.resolve("alertmanager.yml").toString())
                         .done();
-        assertEquals("", run.errors());
+        assertEquals(1, run.errors().lines().count(), run.errors());
+        assertTrue(run.errors().contains("is imported as le=~\"1|1[.]0\""), run.errors());
         return new JsonObject(
                 run.output()
                         .lines()
@@ -121,7 +130,7 @@ class MoveFromPrometheusIT {
                         "orders_total[2d]",
                         "resets(orders_total[2d])",
                         "last_over_time(gone[1h])",
-                        "{job=\"shop\"}[1h]",
+                        "{job=\"shop\",le=\"\"}[1h]",
                         "count by (__name__) ({job=\"shop\"})")) {
             List<String> expected = ofPrometheus(query, before);
             assertFalse(expected.isEmpty(), query);
@@ -133,7 +142,13 @@ class MoveFromPrometheusIT {
         old.page = PAGE.formatted(95);
         awaitNotifications(2);
         String time = Instant.now().toString();
-        for (String query : List.of("{__name__=~\"up|.*disk.*|debug.*\",job=\"shop\"}", "ALERTS")) {
+        for (String query :
+                List.of(
+                        "{__name__=~\"up|.*disk.*|debug.*\",job=\"shop\"}",
+                        "ALERTS",
+                        "histogram_quantile(0.5, wait_bucket)",
+                        "last_over_time(job:quick[3s])",
+                        "count(last_over_time(wait_bucket[1h]))")) {
             assertEquals(ofPrometheus(query, time), ask(node.base().toString(), query, time));
         }
         old.page = PAGE.formatted(60);

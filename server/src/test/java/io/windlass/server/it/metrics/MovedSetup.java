@@ -46,6 +46,7 @@ final class MovedSetup implements AutoCloseable {
                       - name: disk
                         rules:
                           - {record: "job:disk_used:sum", expr: sum by (job) (disk_used)}
+                          - {record: "job:quick", expr: 'sum by (job) (wait_bucket{le="1"})'}
                           - alert: DiskFull
                             expr: disk_used > 90
                             labels: {severity: page}
@@ -73,8 +74,10 @@ final class MovedSetup implements AutoCloseable {
                             text: '{{ template "lines" . }}'
                     """,
                     "templates/team.tmpl",
-                    "{{ define \"lines\" }}{{ range .Alerts }}{{ .Annotations.summary }}; {{ end"
-                            + " }}{{ end }}",
+                    """
+                    {{ define "lines" }}{{ range .Alerts }}
+                    \t{{ .Annotations.summary }}; {{ end }}{{ end }}
+                    """,
                     "secrets/token",
                     "sesame\n",
                     "secrets/slack",

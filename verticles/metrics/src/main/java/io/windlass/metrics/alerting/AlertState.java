@@ -48,9 +48,6 @@ final class AlertState {
 
     final Globals globals;
 
-    /** The texts of the files of notification templates. */
-    final Map<String, String> templates;
-
     private final Map<String, Change> changes = new LinkedHashMap<>();
 
     /** Removed entries make room only once their removal is committed. */
@@ -65,7 +62,6 @@ final class AlertState {
 
     AlertState(Snapshot snapshot) {
         this.snapshot = snapshot;
-        this.templates = snapshot.of(Kind.TEMPLATE);
         this.scrapes = ScrapeNotes.all(snapshot);
         this.globals =
                 read(
@@ -143,7 +139,7 @@ final class AlertState {
     }
 
     static Receivers reader(Snapshot snapshot) {
-        return new Receivers(snapshot.of(Kind.TEMPLATE));
+        return new Receivers(ReceiversApi.templateFiles(snapshot.of(Kind.TEMPLATE)));
     }
 
     /** Reads entries that depend on the templates, again whenever either changes. */

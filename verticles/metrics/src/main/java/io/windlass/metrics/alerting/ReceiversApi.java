@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -72,7 +73,7 @@ public final class ReceiversApi {
     private List<String> check(AlertRequest query, JsonNode body) {
         Section section = Section.of(body);
         try {
-            new Receivers(of(query, Kind.TEMPLATE)).parse(section);
+            new Receivers(templateFiles(query)).parse(section);
             section.refuseUnsupported();
         } catch (QueryException refused) {
             throw AlertingException.invalid(refused.getMessage());
@@ -178,15 +179,27 @@ public final class ReceiversApi {
         if (query.body().isBlank()) {
             throw AlertingException.invalid("the body is empty: send the text of the file");
         }
-        PartsApi.checkSize(query.body());
+        String stored = Json.write(Map.of("text", query.body()));
+        PartsApi.checkSize(stored);
         TemplateFiles.check(query.body());
-        Map<String, String> files = of(query, Kind.TEMPLATE);
+        Map<String, String> files = templateFiles(query);
         if (files.size() >= TEMPLATE_FILES_MAX && !files.containsKey(query.name())) {
             throw AlertingException.invalid(
                     "there are " + TEMPLATE_FILES_MAX + " template files: delete one first");
         }
-        entries.change(query.tenant(), new Change(Kind.TEMPLATE, query.name(), query.body()));
+        entries.change(query.tenant(), new Change(Kind.TEMPLATE, query.name(), stored));
         return AlertResponse.ok(new TemplateFile(query.name(), query.body()));
+    }
+
+    private Map<String, String> templateFiles(AlertRequest query) {
+        return templateFiles(of(query, Kind.TEMPLATE));
+    }
+
+    /** An entry has no line breaks, so it holds a template file in JSON. */
+    static Map<String, String> templateFiles(Map<String, String> entries) {
+        Map<String, String> files = new TreeMap<>();
+        entries.forEach((name, text) -> files.put(name, Json.tree(text).path("text").asText()));
+        return files;
     }
 
     /** A template file as clients see it. */
@@ -194,12 +207,12 @@ public final class ReceiversApi {
 
     public AlertResponse templates(AlertRequest query) {
         List<TemplateFile> all = new ArrayList<>();
-        of(query, Kind.TEMPLATE).forEach((name, text) -> all.add(new TemplateFile(name, text)));
+        templateFiles(query).forEach((name, text) -> all.add(new TemplateFile(name, text)));
         return AlertResponse.ok(Map.of("templates", all));
     }
 
     public AlertResponse template(AlertRequest query) {
-        String text = of(query, Kind.TEMPLATE).get(query.name());
+        String text = templateFiles(query).get(query.name());
         if (text == null) {
             throw AlertingException.unknown("there is no template " + query.name());
         }

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -71,6 +73,18 @@ public final class Yaml {
         try {
             Node root = new org.yaml.snakeyaml.Yaml(options).compose(new StringReader(text));
             return root == null ? Json.MAPPER.missingNode() : tree(root, 0);
+        } catch (MarkedYAMLException malformed) {
+            // Its message quotes the line, which may hold a secret.
+            Mark place =
+                    malformed.getContextMark() == null
+                            ? malformed.getProblemMark()
+                            : malformed.getContextMark();
+            throw AlertingException.invalid(
+                    "the text is not valid YAML or JSON: %s, from line %d, column %d on"
+                            .formatted(
+                                    malformed.getProblem(),
+                                    place.getLine() + 1,
+                                    place.getColumn() + 1));
         } catch (YAMLException malformed) {
             throw AlertingException.invalid(
                     "the text is not valid YAML or JSON: "

@@ -12,6 +12,7 @@ import io.windlass.metrics.alerting.notify.NotificationMeters;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
+import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.promql.Series;
@@ -274,6 +275,15 @@ class AlertingTest {
         assertEquals(
                 1,
                 RuleFile.parse("f", "{\n\t\"rules\": [{\"alert\":\"A\",\"expr\":\"up\"}]}").size());
+    }
+
+    @Test
+    void anErrorOfSyntaxNamesItsPlaceAndQuotesNoSecret() {
+        String message =
+                assertThrows(AlertingException.class, () -> Yaml.read("a: 1\npassword: \"sesame\n"))
+                        .getMessage();
+
+        assertTrue(message.contains("line 2, column 11") && !message.contains("sesame"), message);
     }
 
     @Test
