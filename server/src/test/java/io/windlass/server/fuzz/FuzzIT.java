@@ -32,6 +32,9 @@ class FuzzIT {
     private static final int BODY_BYTES_MAX = 64 << 10;
     private static final int LARGE_BYTES = 10 << 20;
 
+    /** Rightly logged: {@code /v1/alert-entries/changes} stores any text as a rule. */
+    private static final String UNREADABLE_ENTRY = "cannot be read and is left out";
+
     @TempDir private static Path data;
     private static RunningServer server;
     private static int port;
@@ -50,6 +53,7 @@ class FuzzIT {
                 server.stderr()
                         .lines()
                         .filter(line -> line.contains(" ERROR ") || line.contains(" WARN "))
+                        .filter(line -> !line.contains(UNREADABLE_ENTRY))
                         .findFirst()
                         .orElse("");
         server.close();
