@@ -228,8 +228,10 @@ class ProductionIT {
         }
         for (int node = 1; node <= 3; node++) {
             Client http = cluster.client(node, OTHER);
-            assertEquals(2_000, http.get("/api/v2/alerts").expect(200).json().size());
-            assertEquals(20, http.get("/api/v2/alerts/groups").expect(200).json().size());
+            // The tenant's main flow has an alert too.
+            String racks = "?filter=rack%3D~%22r.%2B%22";
+            assertEquals(2_000, http.get("/api/v2/alerts" + racks).expect(200).json().size());
+            assertEquals(20, http.get("/api/v2/alerts/groups" + racks).expect(200).json().size());
         }
         cluster.client(3, OTHER).delete(file).expect(200);
     }
