@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -75,7 +74,7 @@ public final class Yaml {
             return root == null ? Json.MAPPER.missingNode() : tree(root, 0);
         } catch (MarkedYAMLException malformed) {
             // Its message quotes the line, which may hold a secret.
-            Mark place =
+            var place =
                     malformed.getContextMark() == null
                             ? malformed.getProblemMark()
                             : malformed.getContextMark();
