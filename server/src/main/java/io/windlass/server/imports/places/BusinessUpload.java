@@ -13,7 +13,7 @@ record BusinessUpload(NodeApi node) {
     private static final int OK = 200;
 
     /**
-     * What the node did with a business.
+     * The node's result for a business.
      *
      * @param trouble the reason of a refusal; empty if it was stored
      * @param hasReplaced whether the node had a business with its id

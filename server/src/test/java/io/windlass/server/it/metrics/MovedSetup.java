@@ -91,7 +91,7 @@ final class MovedSetup implements AutoCloseable {
     final String prometheus = "127.0.0.1:" + FreePort.next();
     final String manager = "127.0.0.1:" + FreePort.next();
 
-    /** What the receivers got from Alertmanager, and from the node. */
+    /** The notifications from Alertmanager, and from the node. */
     final List<String> fromManager = new CopyOnWriteArrayList<>();
 
     final List<String> fromNode = new CopyOnWriteArrayList<>();

@@ -35,7 +35,7 @@ final class BusinessIndexes {
     record Area(int tenant, long category) {}
 
     /**
-     * What a business must have to match a search.
+     * The conditions under which a business matches.
      *
      * @param isOpen whether it must be open at {@code timeNanos}
      * @param nameParts see {@link Names#parts}

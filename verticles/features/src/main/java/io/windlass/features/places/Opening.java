@@ -20,7 +20,7 @@ enum Opening implements StoredCode {
         return code;
     }
 
-    /** What is known if either this or {@code other} is true. */
+    /** The logical or of this and {@code other}. */
     Opening either(Opening other) {
         return this == other ? this : UNKNOWN;
     }

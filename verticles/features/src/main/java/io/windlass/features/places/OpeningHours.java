@@ -28,7 +28,7 @@ final class OpeningHours {
     private static final int HOUR = 60;
     private static final int DAY = 24 * HOUR;
 
-    /** How long after an open end ({@code 18:00+}) the business may still be open. */
+    /** The time after an open end ({@code 18:00+}) in which the business may be open. */
     private static final int OPEN_END = 10 * HOUR;
 
     /** The times of the sun are not computed: such a range may last until the next noon. */

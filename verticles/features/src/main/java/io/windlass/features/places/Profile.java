@@ -5,7 +5,7 @@ import io.windlass.kernel.record.RecordTable;
 import java.util.List;
 import java.util.Optional;
 
-/** What a business can have since format 3. Answers leave out what the owner has not given. */
+/** A business's members of format 3. Answers leave out those that the owner has not given. */
 record Profile(
         @Property(
                         value = "All its categories, for searches; up to 64 characters each.",

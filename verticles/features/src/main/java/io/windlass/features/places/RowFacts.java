@@ -2,7 +2,7 @@ package io.windlass.features.places;
 
 import java.util.Arrays;
 
-/** What the filters of searches need to know of the rows of a table, by row number. */
+/** The attributes by which searches filter the rows of a table, by row number. */
 final class RowFacts {
     private static final int ROWS_MIN = 1_024;
     private static final int TEXT_BYTES = 48;

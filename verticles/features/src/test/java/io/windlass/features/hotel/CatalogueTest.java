@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What an owner writes can be listed, read and deleted. */
+/** An owner's documents can be listed, read and deleted. */
 class CatalogueTest {
     private static final String TYPE = " /room-types/{room_type}";
     private static final Pattern NEXT = Pattern.compile("\"next_cursor\":\"([^\"]+)");

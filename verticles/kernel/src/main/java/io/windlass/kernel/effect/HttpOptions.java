@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How an HTTP request logs in, whom it trusts, and whether it follows redirects.
+ * The login, the trusted authorities and the redirect rule of an HTTP request.
  *
  * @param headers sent only to the host of the first URL, like the login
  */

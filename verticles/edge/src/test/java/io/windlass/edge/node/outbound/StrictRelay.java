@@ -22,7 +22,7 @@ final class StrictRelay implements AutoCloseable {
     /** The example of RFC 2195, whose secret is {@code tanstaaftanstaaf}. */
     private static final String CHALLENGE = "<1896.697170952@postoffice.reston.mci.net>";
 
-    /** What it has accepted: the transport, the commands of the envelope, and the text. */
+    /** The accepted mails: the transport, the commands of the envelope, and the text. */
     final List<String> letters = new CopyOnWriteArrayList<>();
 
     final AtomicInteger connections = new AtomicInteger();

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * What format 3 adds to a hotel.
+ * A hotel's data of format 3.
  *
  * @param isDeleted whether it has left the catalogue; its rows stay for its reservations
  */
