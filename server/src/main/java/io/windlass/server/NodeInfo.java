@@ -118,8 +118,8 @@ final class NodeInfo implements NodeStatus {
     }
 
     @Override
-    public Optional<String> manual(String page) {
-        return Manual.page(page);
+    public Optional<Asset> manual(String name) {
+        return Manual.file(name);
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Project;
+import io.windlass.server.manual.DeclaredMeters;
 import io.windlass.server.meters.CertificateMeters;
 import io.windlass.server.meters.ProcessMeters;
 import io.windlass.server.settings.Setting;
@@ -27,8 +28,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -45,6 +48,8 @@ class MetricsTest {
 
     private static final Pattern COMMENT =
             Pattern.compile("# (HELP|TYPE) ([a-z_:][a-z0-9_:]*) (\\S.*)");
+
+    private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"");
 
     private static final String READY = "\nwindlass_ready 1.0\n";
 
@@ -102,6 +107,27 @@ class MetricsTest {
                 String name = family(sample.group(1), described);
                 assertTrue(described.contains("HELP " + name), "no help: " + line);
             }
+        }
+    }
+
+    @Test
+    void theReferenceHasEveryMeterWithItsTypeLabelsAndHelp() throws IOException {
+        Map<String, DeclaredMeters.Meter> declared = DeclaredMeters.all();
+        Pattern family =
+                Pattern.compile("# HELP (windlass_\\w+) (.*)\n# TYPE \\1 (\\w+)\n\\w+(.*)");
+        List<MatchResult> families = family.matcher(scraped).results().toList();
+        assertTrue(families.size() > 50, scraped);
+        for (MatchResult one : families) {
+            SortedSet<String> labels = new TreeSet<>();
+            LABEL.matcher(one.group(4)).results().forEach(label -> labels.add(label.group(1)));
+            labels.remove("le");
+            boolean isMaximum = one.group(1).endsWith("_seconds_max");
+            String type =
+                    isMaximum ? "timer" : one.group(3).replaceAll("histogram|summary", "timer");
+            assertEquals(
+                    new DeclaredMeters.Meter(type, labels, one.group(2)),
+                    declared.get(one.group(1).replace("_seconds_max", "_seconds")),
+                    one.group(1));
         }
     }
 

@@ -64,12 +64,12 @@ final class BackupSchedule {
     void register(MeterRegistry registry) {
         gauge(
                 registry,
-                "interval.seconds",
+                "windlass.backup.interval.seconds",
                 "The time between two scheduled backups; 0 if there are none",
                 () -> schedule.map(one -> one.interval().toSeconds()).orElse(0L));
         gauge(
                 registry,
-                "age.seconds",
+                "windlass.backup.age.seconds",
                 "The age of the newest backup, or the time"
                         + " without any; 0 on a node that is not in charge",
                 () ->
@@ -79,12 +79,12 @@ final class BackupSchedule {
                                         / 1e3);
         gauge(
                 registry,
-                "failing",
+                "windlass.backup.failing",
                 "The scheduled backups that have failed in a row on this node",
                 failuresInARow::get);
         gauge(
                 registry,
-                "duration.seconds",
+                "windlass.backup.duration.seconds",
                 "The time that this node's last backup took",
                 () -> seconds);
         FunctionCounter.builder("windlass.backup.failures", failures, AtomicLong::get)
@@ -97,7 +97,7 @@ final class BackupSchedule {
 
     private static void gauge(
             MeterRegistry registry, String name, String help, Supplier<Number> value) {
-        Gauge.builder("windlass.backup." + name, value).description(help).register(registry);
+        Gauge.builder(name, value).description(help).register(registry);
     }
 
     /** Makes a backup if one is due, and returns when that has ended. */

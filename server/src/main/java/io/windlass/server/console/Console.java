@@ -29,6 +29,8 @@ public final class Console {
                 asset("/console/forms.js", SCRIPT, OWN + "forms.js"),
                 asset("/console/console.css", "text/css; charset=utf-8", OWN + "console.css"),
                 asset("/console/manual.css", "text/css; charset=utf-8", OWN + "manual.css"),
+                asset("/console/manual.js", SCRIPT, OWN + "manual.js"),
+                asset("/console/manual-api.js", SCRIPT, OWN + "manual-api.js"),
                 asset("/console/calls.js", SCRIPT, OWN + "calls.js"),
                 asset("/console/console.js", SCRIPT, OWN + "console.js"),
                 asset("/console/alerts", "text/html; charset=utf-8", OWN + "alerts.html"),

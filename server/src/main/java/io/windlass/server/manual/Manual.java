@@ -1,114 +1,100 @@
 package io.windlass.server.manual;
 
+import io.vertx.core.buffer.Buffer;
 import io.windlass.base.check.Invariant;
+import io.windlass.edge.http.handler.MediaTypes;
+import io.windlass.edge.http.pages.Asset;
+import io.windlass.edge.json.JsonWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.commonmark.Extension;
-import org.commonmark.ext.gfm.tables.TablesExtension;
-import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
-import org.commonmark.node.AbstractVisitor;
-import org.commonmark.node.Link;
-import org.commonmark.node.Node;
-import org.commonmark.node.Text;
-import org.commonmark.parser.Parser;
-import org.commonmark.renderer.html.HtmlRenderer;
 
-/** The pages of the manual as HTML, each rendered when it is first asked for. Any thread. */
+/** The files of the manual, each made when it is first asked for. Any thread. */
 public final class Manual {
-    private static final String INDEX = "index";
-    private static final String FILE_END = ".md";
-    private static final String ADDRESS = "/docs/";
-
-    private static final List<Extension> EXTENSIONS =
-            List.of(TablesExtension.create(), HeadingAnchorExtension.create());
-    private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
-    private static final HtmlRenderer RENDERER =
-            HtmlRenderer.builder()
-                    .extensions(EXTENSIONS)
-                    .attributeProviderFactory(context -> Manual::setAddress)
-                    .build();
-
-    private static final Map<String, String> TITLES = titles();
-    private static final Map<String, String> PAGES = new ConcurrentHashMap<>();
+    private static final String SEARCH_INDEX = "search.json";
+    private static final Pattern PICTURE = Pattern.compile("[a-z-]+\\.png");
+    private static final Contents CONTENTS = new Contents(read("index.md").toString());
+    private static final Map<String, Asset> FILES = new ConcurrentHashMap<>();
 
     private Manual() {}
 
     /**
-     * A page as HTML; {@code index} names the table of contents. Empty if there is no such page.
+     * A page as HTML, a picture, or the index of the search; the page {@code index} is the table of
+     * contents. Empty if the manual has no such file.
      */
-    public static Optional<String> page(String name) {
-        return TITLES.containsKey(name)
-                ? Optional.of(PAGES.computeIfAbsent(name, Manual::render))
-                : Optional.empty();
-    }
-
-    /** The pages that the table of contents links to, by name. */
-    private static Map<String, String> titles() {
-        Map<String, String> titles = new LinkedHashMap<>();
-        titles.put(INDEX, "Manual");
-        PARSER.parse(read(INDEX + FILE_END))
-                .accept(
-                        new AbstractVisitor() {
-                            @Override
-                            public void visit(Link link) {
-                                String file = link.getDestination();
-                                if (file.endsWith(FILE_END)
-                                        && link.getFirstChild() instanceof Text title) {
-                                    titles.put(nameOf(file), title.getLiteral());
-                                }
-                            }
-                        });
-        return titles;
-    }
-
-    private static String render(String name) {
-        String body = RENDERER.render(PARSER.parse(read(name + FILE_END)));
-        return read("page.html")
-                .replace("{title}", TITLES.get(name))
-                .replace("{contents}", contents(name))
-                .replace("{body}", body);
-    }
-
-    private static String contents(String current) {
-        return TITLES.entrySet().stream()
-                .filter(page -> !page.getKey().equals(INDEX))
-                .map(page -> link(page.getKey(), page.getValue(), page.getKey().equals(current)))
-                .collect(Collectors.joining("\n"));
-    }
-
-    private static String link(String name, String title, boolean isCurrent) {
-        String mark = isCurrent ? " aria-current=\"page\"" : "";
-        return "<a href=\"" + ADDRESS + name + "\"" + mark + ">" + title + "</a>";
-    }
-
-    /** Rewrites links between Markdown files to their URLs on the node. */
-    private static void setAddress(Node node, String tag, Map<String, String> attributes) {
-        if (node instanceof Link link) {
-            String to = link.getDestination();
-            int end = to.indexOf(FILE_END);
-            if (end > 0 && !to.contains("://")) {
-                String heading = to.substring(end + FILE_END.length());
-                attributes.put("href", ADDRESS + nameOf(to.substring(0, end)) + heading);
-            }
+    public static Optional<Asset> file(String name) {
+        if (name.equals(SEARCH_INDEX)) {
+            return cached(name, MediaTypes.JSON, Manual::searchIndex);
         }
+        if (PICTURE.matcher(name).matches() && Manual.class.getResource(resource(name)) != null) {
+            return cached(name, "image/png", () -> read(name));
+        }
+        return CONTENTS.find(name).flatMap(page -> cached(name, MediaTypes.HTML, () -> html(page)));
     }
 
-    private static String nameOf(String file) {
-        return file.substring(file.lastIndexOf('/') + 1).replace(FILE_END, "");
+    private static Optional<Asset> cached(
+            String name, CharSequence type, Supplier<Buffer> content) {
+        return Optional.of(
+                FILES.computeIfAbsent(
+                        name,
+                        key -> new Asset(Markdown.ADDRESS + name, type.toString(), content.get())));
     }
 
-    private static String read(String file) {
-        try (InputStream stream = Manual.class.getResourceAsStream("/manual/" + file)) {
+    private static Buffer html(Contents.Page page) {
+        String body = body(page);
+        return Buffer.buffer(
+                read("page.html")
+                        .toString()
+                        .replace("{title}", page.title())
+                        .replace("{group}", page.group())
+                        .replace("{menu}", CONTENTS.menu(page))
+                        .replace("{neighbours}", CONTENTS.neighbours(page))
+                        .replace("{outline}", outline(Section.of(page, body)))
+                        .replace("{body}", body));
+    }
+
+    /** The links to the sections of a page; none if it has fewer than two. */
+    private static String outline(List<Section> sections) {
+        List<Section> listed = sections.stream().filter(section -> section.level() == 2).toList();
+        if (listed.size() < 2) {
+            return "";
+        }
+        return listed.stream()
+                .map(section -> "<a href=\"#" + section.id() + "\">" + section.heading() + "</a>")
+                .collect(
+                        Collectors.joining(
+                                "\n",
+                                "<nav class=\"outline\" aria-label=\"On this page\">"
+                                        + "<details><summary>On this page</summary>\n",
+                                "\n</details></nav>"));
+    }
+
+    private static Buffer searchIndex() {
+        List<Section> sections = new ArrayList<>();
+        CONTENTS.pages().forEach(page -> sections.addAll(Section.of(page, body(page))));
+        return JsonWriter.write(out -> out.list("sections", sections));
+    }
+
+    private static String body(Contents.Page page) {
+        return Markdown.html(read(page.name() + ".md").toString());
+    }
+
+    private static String resource(String file) {
+        return "/manual/" + file;
+    }
+
+    private static Buffer read(String file) {
+        try (InputStream stream = Manual.class.getResourceAsStream(resource(file))) {
             Invariant.hold(stream != null, "the build has left out the page " + file);
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+            return Buffer.buffer(stream.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.windlass.server.it.harness.ManualPages;
 import io.windlass.server.it.harness.Project;
 import io.windlass.server.it.harness.Session;
@@ -11,18 +13,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class ManualTest {
     private static final String FOLDER = "server/src/main/resources/manual/";
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[.*\\]\\((.*)\\) \\| .* \\|$");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[.*?\\]\\((.*?)\\) \\| .* \\|$");
     private static final Pattern LINK = Pattern.compile("(?<!\\w)\\[[^]]+\\]\\(([^)]+)\\)");
     private static final Pattern HTML_LINK = Pattern.compile("href=\"/docs/([a-z-]*)(#[^\"]+)?\"");
+    private static final Pattern COMMAND = Pattern.compile("(?s)\"command\"><code>(.*?)</code>");
     private static final Pattern SLEEP = Pattern.compile("\\bsleep\\b");
     private static final Pattern HIDDEN_COMMAND = Pattern.compile("```\\w*\n\\$ ");
 
@@ -31,18 +32,21 @@ class ManualTest {
         for (Path page : ManualPages.all()) {
             if (!page.endsWith("README.md")) {
                 String name = page.getFileName().toString().replace(".md", "");
-                Optional<String> html = Manual.page(name);
+                Optional<String> html = page(name);
                 assertTrue(html.isPresent(), () -> "index.md has no link to " + page);
                 assertTrue(html.get().contains("<h1"), () -> page + " has no title");
             }
         }
-        assertEquals(Optional.empty(), Manual.page("none"));
+        assertEquals(Optional.empty(), page("none"));
     }
 
     @Test
     void theReadmeListsThePagesOfTheIndex() throws IOException {
         String readme = Files.readString(Project.root().resolve("README.md"));
-        assertEquals(rows(ManualPages.read("index")), rows(readme.replace(FOLDER, "")));
+        String listed = readme.substring(readme.indexOf("## Manual"), readme.indexOf("[CONTRIB"));
+        assertEquals(
+                all(ROW, ManualPages.read("index").replace("../", "")),
+                all(LINK, listed.replace(FOLDER, "")));
     }
 
     @Test
@@ -62,7 +66,7 @@ class ManualTest {
         for (Path page : ManualPages.all()) {
             String name = page.getFileName().toString().replace(".md", "");
             HTML_LINK
-                    .matcher(Manual.page(name).orElse(""))
+                    .matcher(page(name).orElse(""))
                     .results()
                     .filter(link -> link.group(2) != null)
                     .forEach(link -> assertHeading(name, link));
@@ -70,9 +74,54 @@ class ManualTest {
     }
 
     private void assertHeading(String name, MatchResult link) {
-        String target = Manual.page(link.group(1)).orElseThrow();
+        String target = page(link.group(1)).orElseThrow();
         String id = "id=\"" + link.group(2).substring(1) + "\"";
         assertTrue(target.contains(id), () -> name + " links to " + link.group());
+    }
+
+    @Test
+    void theMenuOpensTheGroupOfThePage() {
+        String html = page("holds").orElseThrow();
+        assertEquals(
+                List.of("Wallet"), all(Pattern.compile("<details open><summary>(\\w+)"), html));
+        assertTrue(html.contains("<a href=\"/docs/holds\" aria-current=\"page\">"), html);
+        assertTrue(html.contains("<a href=\"/docs/transfers\" rel=\"prev\">"), html);
+    }
+
+    /** The button of a command copies the text of its element. */
+    @Test
+    void everyCommandIsShownAsItIsRun() throws IOException {
+        for (Path page : ManualPages.all()) {
+            String text = Files.readString(page);
+            assertEquals(
+                    Session.of(text).stream().map(Session.Step::command).toList(),
+                    all(COMMAND, Markdown.html(text)).stream().map(Section::unescaped).toList(),
+                    page.toString());
+        }
+    }
+
+    @Test
+    void theSearchIndexHasEachSectionAsPlainText() {
+        JsonArray sections =
+                new JsonObject(page("search.json").orElseThrow()).getJsonArray("sections");
+        JsonObject position =
+                sections.stream()
+                        .map(JsonObject.class::cast)
+                        .filter(one -> one.getString("address").equals("/docs/concepts#position"))
+                        .findFirst()
+                        .orElseThrow();
+        assertEquals("Concepts", position.getString("page"));
+        assertEquals("Position", position.getString("heading"));
+        String text = position.getString("text");
+        assertTrue(text.startsWith("A position names one event: 1:18 is"), text);
+        assertTrue(text.contains("{\"currency\":\"USD\"}") && !text.contains("Tenant"), text);
+    }
+
+    @Test
+    void noOtherResourceIsServed() {
+        for (String name : List.of("page.html", "index.md", "none.png", "../console/manual.css")) {
+            assertEquals(Optional.empty(), Manual.file(name), name);
+        }
     }
 
     /** A fixed pause is too long on a fast machine and too short on a slow one. */
@@ -94,10 +143,8 @@ class ManualTest {
         }
     }
 
-    private static Map<String, String> rows(String page) {
-        return ROW.matcher(page)
-                .results()
-                .collect(Collectors.toMap(row -> row.group(1), MatchResult::group));
+    private static Optional<String> page(String name) {
+        return Manual.file(name).map(file -> file.bytes().toString());
     }
 
     private static List<String> all(Pattern pattern, String text) {

@@ -3,6 +3,7 @@ package io.windlass.server.settings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.server.it.harness.ManualPages;
 import io.windlass.server.it.harness.Project;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,9 +19,6 @@ import org.junit.jupiter.api.Test;
 /** {@code conf/windlass.yaml} describes every setting, and the manual's reference follows it. */
 class SettingsReferenceTest {
     private static final Path FILE = Project.root().resolve("conf/windlass.yaml");
-    private static final Path PAGE =
-            Project.root().resolve("server/src/main/resources/manual/settings.md");
-    private static final String REFERENCE = "## Reference\n";
     private static final Pattern KEY = Pattern.compile("( *)([a-z0-9]+):[^#]*(?:# (.*))?");
     private static final Pattern CONTINUATION = Pattern.compile(" {8,}# (.*)");
 
@@ -69,18 +67,11 @@ class SettingsReferenceTest {
 
     @Test
     void theReferenceIsGeneratedFromTheFile() throws IOException {
-        String page = Files.readString(PAGE);
-        String wanted = page.substring(0, page.indexOf(REFERENCE)) + reference();
-        if (Boolean.getBoolean("windlass.update")) {
-            Files.writeString(PAGE, wanted);
-        }
-        assertTrue(
-                wanted.equals(Files.readString(PAGE)),
-                "settings.md is stale: run this test with -Dwindlass.update=true");
+        ManualPages.assertGenerated("settings", "## Reference\n", reference());
     }
 
     private static String reference() throws IOException {
-        StringBuilder table = new StringBuilder(REFERENCE);
+        StringBuilder table = new StringBuilder();
         table.append("\nThis table is generated from `conf/windlass.yaml`.\n\n");
         table.append("| setting | default | meaning |\n|---|---|---|\n");
         comments()

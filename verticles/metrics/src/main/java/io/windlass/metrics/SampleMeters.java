@@ -26,14 +26,20 @@ final class SampleMeters {
         Gauge.builder("windlass.samples.catching.up", holding, node -> node.isCatchingUp() ? 1 : 0)
                 .description("1 while this node fetches samples that it has missed")
                 .register(registry);
-        gauge("series", "Active series of all tenants", one -> one.cardinality().series());
         gauge(
-                "ended.series",
+                "windlass.samples.series",
+                "Active series of all tenants",
+                one -> one.cardinality().series());
+        gauge(
+                "windlass.samples.ended.series",
                 "Series that have ended and still have samples",
                 one -> one.cardinality().ended());
-        gauge("head", "Samples in memory", SampleStore::samplesInMemory);
-        gauge("bytes", "Size of the sample files in bytes", SampleStore::bytes);
-        gauge("damaged.blocks", "Corrupt blocks of samples", SampleStore::damagedBlocks);
+        gauge("windlass.samples.head", "Samples in memory", SampleStore::samplesInMemory);
+        gauge("windlass.samples.bytes", "Size of the sample files in bytes", SampleStore::bytes);
+        gauge(
+                "windlass.samples.damaged.blocks",
+                "Corrupt blocks of samples",
+                SampleStore::damagedBlocks);
         FunctionCounter.builder("windlass.samples.written", write, RemoteWrite::stored)
                 .description("Samples stored from remote_write and topics")
                 .register(registry);
@@ -59,7 +65,7 @@ final class SampleMeters {
     }
 
     private void gauge(String name, String description, ToLongFunction<SampleStore> figure) {
-        Gauge.builder("windlass.samples." + name, stores, all -> all.sum(figure))
+        Gauge.builder(name, stores, all -> all.sum(figure))
                 .description(description)
                 .register(registry);
     }

@@ -1,5 +1,7 @@
 package io.windlass.server.it.harness;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,5 +26,22 @@ public final class ManualPages {
     /** The text of a page of the manual. */
     public static String read(String name) throws IOException {
         return Files.readString(MANUAL.resolve(name + ".md"));
+    }
+
+    /**
+     * Asserts that {@code generated} is all that follows {@code mark} on a page. With {@code
+     * -Dwindlass.update=true} it writes the page first.
+     */
+    public static void assertGenerated(String name, String mark, String generated)
+            throws IOException {
+        String page = read(name);
+        assertTrue(page.contains(mark), () -> name + ".md has lost the line " + mark);
+        String wanted = page.substring(0, page.indexOf(mark)) + mark + generated;
+        if (Boolean.getBoolean("windlass.update")) {
+            Files.writeString(MANUAL.resolve(name + ".md"), wanted);
+        }
+        assertTrue(
+                wanted.equals(read(name)),
+                name + ".md is stale: run this test with -Dwindlass.update=true");
     }
 }

@@ -215,7 +215,8 @@ class OpenApiIT {
         assertEquals("text/html; charset=utf-8", page.header("Content-Type"));
         assertTrue(page.header("Content-Security-Policy").contains("default-src 'none'"));
         assertFalse(page.body().contains("//"), page.body());
-        Matcher assets = Pattern.compile("(?:src|href)=\"(/docs/[^\"]+)\"").matcher(page.body());
+        Matcher assets =
+                Pattern.compile("(?:src|href)=\"(/docs/assets/[^\"]+)\"").matcher(page.body());
         int count = 0;
         while (assets.find()) {
             Got asset = http.get(assets.group(1)).expect(200);
@@ -226,8 +227,8 @@ class OpenApiIT {
             assertFalse(asset.body().isEmpty());
             count++;
         }
-        assertEquals(3, count);
-        http.get("/docs/assets/0.0.0/docs.js").expect(404);
+        assertEquals(2, count);
+        http.get("/docs/assets/0.0.0/swagger-ui.css").expect(404);
         assertEquals(page.body(), http.get("/docs").expect(200).body());
     }
 
@@ -240,6 +241,8 @@ class OpenApiIT {
         assertTrue(page.contains("<h2 id=\"accounts\">"), page);
         assertTrue(page.contains("href=\"/console/manual.css\""), page);
         http.get("/console/manual.css").expect(200);
+        assertFalse(contents.header("Content-Security-Policy").contains("unsafe"));
+        assertEquals("application/json", http.get("/docs/search.json").header("Content-Type"));
         http.get("/docs/none").expect(404).has("/code", "not-found");
     }
 

@@ -6,7 +6,6 @@ import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.ManualPages;
 import io.windlass.server.it.harness.Packaged;
-import io.windlass.server.it.harness.Project;
 import io.windlass.server.it.harness.RunningServer;
 import io.windlass.server.it.harness.ShortLived;
 import java.nio.file.Files;
@@ -39,13 +38,13 @@ class ManualClientIT {
         Matcher dependency = DEPENDENCY.matcher(page);
         assertTrue(dependency.find(), "where is the dependency?");
         Path libraries = libraries(dependency.group(1));
-        String readme = Files.readString(Project.root().resolve("README.md"));
+        String quickStart = ManualPages.read("quick-start");
         try (RunningServer server = Launch.on(directory.resolve("data")).startReady()) {
             Client http = server.client();
             String port = http.get("/v1/info").expect(200).at("/binary_port");
             // given a program that opens accounts, and one that needs them
             String first = run(libraries, page, port);
-            String second = run(libraries, readme, port);
+            String second = run(libraries, quickStart, port);
             // then both have paid
             assertTrue(first.endsWith("rank 1\nalice has 2500 cents"), first);
             assertTrue(second.endsWith("alice has 5000 cents"), second);

@@ -12,23 +12,25 @@ public final class AlertMeters {
     final LongAdder refusedAlerts = new LongAdder();
 
     public void register(MeterRegistry registry) {
-        counter(registry, "rule.evaluations", "Evaluations of rules", evaluations);
+        counter(registry, "windlass.rule.evaluations", "Evaluations of rules", evaluations);
         counter(
                 registry,
-                "rule.evaluation.failures",
+                "windlass.rule.evaluation.failures",
                 "Evaluations of rules that failed, or left out a part of their result",
                 failedEvaluations);
         counter(
                 registry,
-                "alerting.failures",
+                "windlass.alerting.failures",
                 "Rounds of alerting that failed, or found no room on the log for a notification",
                 failedRounds);
-        counter(registry, "alerts.refused", "Posted alerts that were refused", refusedAlerts);
+        counter(
+                registry,
+                "windlass.alerts.refused",
+                "Posted alerts that were refused",
+                refusedAlerts);
     }
 
     private static void counter(MeterRegistry registry, String name, String text, LongAdder sum) {
-        FunctionCounter.builder("windlass." + name, sum, LongAdder::sum)
-                .description(text)
-                .register(registry);
+        FunctionCounter.builder(name, sum, LongAdder::sum).description(text).register(registry);
     }
 }

@@ -6,7 +6,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpHandler;
-import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.http.handler.Routes;
 import io.windlass.edge.request.Problem;
@@ -33,16 +32,22 @@ public final class DocsPages {
     private static final String WEBJAR_VERSION =
             "META-INF/maven/org.webjars/swagger-ui/pom.properties";
 
-    /** Swagger UI sets styles from its script. */
     private static final String POLICY =
-            "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline';"
-                    + " img-src 'self' data:; connect-src 'self'; base-uri 'none';"
-                    + " form-action 'none'; frame-ancestors 'none'";
+            "default-src 'none'; script-src 'self'; img-src 'self' data:; connect-src 'self';"
+                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
+                    + " style-src 'self'";
 
-    /** The manual is text and a style sheet. */
-    private static final String TEXT_POLICY =
-            "default-src 'none'; style-src 'self'; img-src 'self' data:; base-uri 'none';"
-                    + " form-action 'none'; frame-ancestors 'none'";
+    /** Swagger UI sets styles from its script. */
+    private static final String VIEWER_POLICY = POLICY + " 'unsafe-inline'";
+
+    /** The files of Swagger UI. They go before the manual's own, which adapt them. */
+    private static final String VIEWER =
+            """
+            </title>
+            <link rel="stylesheet" href="/docs/assets/{version}/swagger-ui.css">
+            <script defer src="/docs/assets/{version}/swagger-ui-bundle.js"></script>""";
+
+    private static final String API = "api";
 
     /** The version is part of the path, so a file under it never changes. */
     private static final String FOR_EVER = "public, max-age=31536000, immutable";
@@ -55,7 +60,6 @@ public final class DocsPages {
     private final NodeStatus status;
     private final HttpHandler description;
     private final String version = version();
-    private final Buffer page;
     private final Map<String, Buffer> files = new ConcurrentHashMap<>();
 
     /**
@@ -71,15 +75,13 @@ public final class DocsPages {
         this.vertx = vertx;
         this.status = status;
         this.description = new DescriptionPage(vertx, status.version(), features, more);
-        this.page = Buffer.buffer(own("docs.html").toString().replace("{version}", version));
     }
 
     public void addTo(Routes handlers) {
         handlers.add("GET", "/openapi.json", description);
-        HttpHandler docs = (request, path, startNanos) -> page(request.response());
-        handlers.add("GET", "/docs/api", docs);
         // Kept for compatibility with the first release.
-        handlers.add("GET", "/docs", docs);
+        handlers.add(
+                "GET", "/docs", (request, path, startNanos) -> manual(request.response(), API));
         handlers.add(
                 "GET",
                 "/docs/",
@@ -90,13 +92,6 @@ public final class DocsPages {
                 (request, path, startNanos) -> manual(request.response(), path.get(0)));
         asset(handlers, "swagger-ui.css", CSS, WEBJAR + version + "/swagger-ui.css");
         asset(handlers, "swagger-ui-bundle.js", SCRIPT, WEBJAR + version + "/swagger-ui-bundle.js");
-        asset(handlers, "docs.js", SCRIPT, "io/windlass/edge/http/pages/docs.js");
-    }
-
-    private void page(HttpServerResponse response) {
-        response.putHeader("Content-Security-Policy", POLICY);
-        response.putHeader(HttpHeaders.CACHE_CONTROL, ASK_AGAIN);
-        Responder.send(response, 200, MediaTypes.HTML, page);
     }
 
     private void manual(HttpServerResponse response, String name) {
@@ -104,15 +99,20 @@ public final class DocsPages {
                 .onSuccess(
                         found ->
                                 found.ifPresentOrElse(
-                                        html -> text(response, html),
+                                        file -> send(response, file, name.equals(API)),
                                         () -> Responder.send(response, NO_PAGE)))
                 .onFailure(bug -> Responder.fail(response, bug));
     }
 
-    private static void text(HttpServerResponse response, String html) {
-        response.putHeader("Content-Security-Policy", TEXT_POLICY);
+    private void send(HttpServerResponse response, Asset file, boolean hasViewer) {
+        Buffer bytes = file.bytes();
+        if (hasViewer) {
+            String viewer = VIEWER.replace("{version}", version);
+            bytes = Buffer.buffer(bytes.toString().replace("</title>", viewer));
+        }
+        response.putHeader("Content-Security-Policy", hasViewer ? VIEWER_POLICY : POLICY);
         response.putHeader(HttpHeaders.CACHE_CONTROL, ASK_AGAIN);
-        Responder.send(response, 200, MediaTypes.HTML, Buffer.buffer(html));
+        Responder.send(response, 200, file.type(), bytes);
     }
 
     private void asset(Routes handlers, String name, CharSequence type, String resource) {
@@ -150,10 +150,6 @@ public final class DocsPages {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static Buffer own(String name) {
-        return read("io/windlass/edge/http/pages/" + name);
     }
 
     private static Buffer read(String resource) {

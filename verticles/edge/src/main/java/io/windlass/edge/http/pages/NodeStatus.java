@@ -22,10 +22,10 @@ public interface NodeStatus {
     }
 
     /**
-     * A page of the manual as HTML; {@code index} names the table of contents. May take
-     * milliseconds, so call it on a worker thread.
+     * A file of the manual; {@code index} names the table of contents, and {@code api} the page of
+     * the endpoints. May take a second, so call it on a worker thread.
      */
-    default Optional<String> manual(String page) {
+    default Optional<Asset> manual(String name) {
         return Optional.empty();
     }
 

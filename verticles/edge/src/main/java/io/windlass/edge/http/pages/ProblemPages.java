@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Serves the description of each problem code. Immutable. */
-final class ProblemPages implements HttpHandler {
+public final class ProblemPages implements HttpHandler {
     private final Map<String, ProblemKind> kinds = new TreeMap<>();
 
     ProblemPages(List<? extends Feature<?>> features) {
@@ -51,7 +51,8 @@ final class ProblemPages implements HttpHandler {
                 .toList();
     }
 
-    private static List<ProblemKind> kinds(Feature<?> feature) {
+    /** The problems that a feature declares, without those of the edge. */
+    public static List<ProblemKind> kinds(Feature<?> feature) {
         List<ProblemKind> kinds = new ArrayList<>();
         feature.rejections().forEach(rejection -> kinds.add(ProblemKind.of(rejection)));
         feature.malformedCodes().forEach(code -> kinds.add(ProblemKind.ofMalformed(code)));

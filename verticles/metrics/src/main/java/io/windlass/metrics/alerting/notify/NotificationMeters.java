@@ -40,21 +40,29 @@ public final class NotificationMeters {
     public void register(MeterRegistry registry) {
         all.forEach(
                 (integration, counts) -> {
-                    counter("", "Attempts to send a notification", counts.attempts())
+                    counter(
+                                    "windlass.notifications",
+                                    "Attempts to send a notification",
+                                    counts.attempts())
                             .tag("integration", integration)
                             .register(registry);
-                    counter(".failed", "Attempts that have failed", counts.failed())
+                    counter(
+                                    "windlass.notifications.failed",
+                                    "Attempts that have failed",
+                                    counts.failed())
                             .tag("integration", integration)
                             .register(registry);
-                    counter(".dropped", "Notifications that were given up", counts.dropped())
+                    counter(
+                                    "windlass.notifications.dropped",
+                                    "Notifications that were given up",
+                                    counts.dropped())
                             .tag("integration", integration)
                             .register(registry);
                 });
     }
 
     private static FunctionCounter.Builder<LongAdder> counter(
-            String suffix, String description, LongAdder count) {
-        return FunctionCounter.builder("windlass.notifications" + suffix, count, LongAdder::sum)
-                .description(description);
+            String name, String description, LongAdder count) {
+        return FunctionCounter.builder(name, count, LongAdder::sum).description(description);
     }
 }

@@ -1,0 +1,122 @@
+package io.windlass.server.manual;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.windlass.edge.http.pages.ProblemPages;
+import io.windlass.edge.request.ProblemKind;
+import io.windlass.features.wallet.history.EventTypes;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.rule.MessageType;
+import io.windlass.server.it.harness.ManualPages;
+import io.windlass.server.systems.Features;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The manual's references of error codes, event types and meters follow the code. */
+class ReferencesTest {
+    private static final Pattern EVENT = Pattern.compile("(?m)^\\| `(.*?)` \\| (.+) \\|$");
+
+    @Test
+    void everyErrorCodeIsListed() throws IOException {
+        List<ProblemKind> common = ProblemKind.ofTheEdge();
+        StringBuilder page = new StringBuilder(codes(common.stream()));
+        for (Feature<?> feature : Features.all()) {
+            page.append(heading(feature));
+            page.append(
+                    codes(
+                            ProblemPages.kinds(feature).stream()
+                                    .filter(one -> !common.contains(one))));
+        }
+        ManualPages.assertGenerated("errors", "## All systems\n\n", page.toString());
+    }
+
+    /** The code declares the names; the page keeps the sentence that it has for each. */
+    @Test
+    void everyEventTypeIsListedAndExplained() throws IOException {
+        Map<String, String> meanings = new TreeMap<>();
+        EVENT.matcher(ManualPages.read("events"))
+                .results()
+                .forEach(row -> meanings.put(row.group(1), row.group(2)));
+        StringBuilder page = new StringBuilder();
+        for (Feature<?> feature : Features.all()) {
+            if (!feature.webhookEvents().isEmpty()) {
+                page.append(heading(feature)).append("| event | is sent when |\n|---|---|\n");
+                for (String name : feature.webhookEvents()) {
+                    page.append(row(code(name), meanings.getOrDefault(name, "")));
+                }
+            }
+        }
+        page.append("\n## Log events\n\n")
+                .append("Without business events in `types`, the [event stream](history.md#events)")
+                .append(" shows the wallet's log, which has these types:\n\n")
+                .append(list(EventTypes.ALL.stream().map(MessageType::name)));
+        ManualPages.assertGenerated("events", "in the code.\n", page.toString());
+        assertFalse(page.toString().contains("|  |"), "say in events.md when each event is sent");
+    }
+
+    @Test
+    void everyMeterIsListed() throws IOException {
+        StringBuilder page = new StringBuilder("This table is generated from the code.\n\n");
+        page.append("| meter | type | labels | meaning |\n|---|---|---|---|\n");
+        DeclaredMeters.all()
+                .forEach(
+                        (name, meter) -> {
+                            String labels = String.join(", ", meter.labels());
+                            page.append(row(code(name), meter.type(), labels, meter.help()));
+                        });
+        ManualPages.assertGenerated("meters", "## All meters\n\n", page.toString());
+    }
+
+    /** A table of codes, then those whose title only repeats the code. */
+    private static String codes(Stream<ProblemKind> kinds) {
+        Map<Boolean, List<ProblemKind>> byInvalid =
+                kinds.distinct()
+                        .sorted(Comparator.comparing(ProblemKind::code))
+                        .collect(Collectors.partitioningBy(ReferencesTest::isInvalidRequest));
+        StringBuilder text = new StringBuilder();
+        text.append("| code | status | meaning | outcome | retry |\n|---|---|---|---|---|\n");
+        for (ProblemKind kind : byInvalid.get(false)) {
+            String status = Integer.toString(kind.status());
+            text.append(row(code(kind.code()), status, kind.title(), kind.outcome(), kind.retry()));
+        }
+        if (!byInvalid.get(true).isEmpty()) {
+            text.append("\nAn invalid request gets status 400 and one of these codes: ");
+            text.append(list(byInvalid.get(true).stream().map(ProblemKind::code)));
+        }
+        return text.toString();
+    }
+
+    private static boolean isInvalidRequest(ProblemKind kind) {
+        return kind.status() == 400 && kind.equals(ProblemKind.ofMalformed(kind.code()));
+    }
+
+    private static String heading(Feature<?> feature) {
+        String name = feature.name();
+        return "\n## " + name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1) + "\n\n";
+    }
+
+    private static String list(Stream<String> names) {
+        return names.distinct()
+                .sorted()
+                .map(ReferencesTest::code)
+                .collect(Collectors.joining(",\n", "", ".\n"));
+    }
+
+    private static String row(String... cells) {
+        return Stream.of(cells)
+                .map(cell -> cell.replaceAll("[|*<]", "\\\\$0"))
+                .collect(Collectors.joining(" | ", "| ", " |\n"));
+    }
+
+    private static String code(String name) {
+        return "`" + name + "`";
+    }
+}
