@@ -85,10 +85,10 @@ public final class Workplace implements AutoCloseable {
 
     /** Runs a command; returns what it prints to standard output, with the ports of the page. */
     public String run(String command) throws Exception {
-        if (command.startsWith("pkill -HUP ")) {
+        if (command.startsWith("kill -HUP ")) {
             return shell.run("kill -HUP " + node.orElseThrow().pid()).output();
         }
-        if (command.startsWith("pkill ")) {
+        if (command.startsWith("kill -9 ")) {
             node.orElseThrow().kill();
             return "";
         }
