@@ -84,6 +84,8 @@
     <jackson.version>2.22.4</jackson.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.14.4</junit.version>
+    <leaflet.version>1.9.4</leaflet.version>
+    <lit-html.version>3.3.2</lit-html.version>
     <logback.version>1.6.10</logback.version>
     <!-- Kafka 4 drops the old request versions that the Kafka port reads with these classes. -->
     <kafka.version>3.9.2</kafka.version>
@@ -342,6 +344,23 @@
         <groupId>org.webjars</groupId>
         <artifactId>chartjs</artifactId>
         <version>${chartjs.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>leaflet</artifactId>
+        <version>${leaflet.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>lit-html</artifactId>
+        <version>${lit-html.version}</version>
+        <exclusions>
+          <!-- Declarations for TypeScript. -->
+          <exclusion>
+            <groupId>org.webjars.npm</groupId>
+            <artifactId>types__trusted-types</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.commonmark</groupId>

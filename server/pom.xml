@@ -48,6 +48,14 @@
       <groupId>org.webjars</groupId>
       <artifactId>chartjs</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>leaflet</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>lit-html</artifactId>
+    </dependency>
     <!-- The manual is written in Markdown and served as HTML. -->
     <dependency>
       <groupId>org.commonmark</groupId>

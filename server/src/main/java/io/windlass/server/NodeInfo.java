@@ -36,7 +36,6 @@ final class NodeInfo implements NodeStatus {
     private final Upgrade upgrade;
     private final ClusterAdmin cluster;
     private final NodeBudget budget;
-    private final List<Asset> console = Console.assets();
     private final LiveFigures figures;
     private volatile int binaryPort;
 
@@ -71,7 +70,7 @@ final class NodeInfo implements NodeStatus {
                                         .filter(others -> others.isReachable(name))
                                         .isPresent());
         PlacementMeters.register(registry, partitions);
-        this.figures = new LiveFigures(registry, config.money().partitions());
+        this.figures = new LiveFigures(registry, config.money().partitions(), budget.features());
     }
 
     /** Records the bound port of the binary protocol. */
@@ -113,8 +112,8 @@ final class NodeInfo implements NodeStatus {
     }
 
     @Override
-    public List<Asset> console() {
-        return console;
+    public Optional<Asset> console(List<String> path) {
+        return Console.asset(path);
     }
 
     @Override

@@ -1,96 +1,92 @@
 package io.windlass.server.console;
 
 import io.vertx.core.buffer.Buffer;
-import io.windlass.base.check.Invariant;
 import io.windlass.edge.http.pages.Asset;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** The files of the console. */
+/** The files of the console, each read from the class path when first asked for. Any thread. */
 public final class Console {
-    private static final String SCRIPT = "text/javascript; charset=utf-8";
-    private static final String OWN = "/console/";
-    private static final String CHART_POM = "/META-INF/maven/org.webjars/chartjs/pom.properties";
-    private static final String CHART_HOME = "/META-INF/resources/webjars/chartjs/";
+    private static final String PAGE = "index.html";
+
+    /** The first segments of the addresses that the page routes; {@code hotel} is an old one. */
+    private static final Pattern SECTION =
+            Pattern.compile(
+                    "wallet|payments|hotels?|leaderboards|friends|places|queue|metrics|alerts"
+                            + "|webhooks|keys|cluster|search");
+
+    private static final Pattern FILE =
+            Pattern.compile("(?:[a-z-]+/){0,2}[a-z-]+(?:\\.json)?\\.(\\w+)");
+
+    private static final Map<String, String> TYPES =
+            Map.of(
+                    "html", "text/html; charset=utf-8",
+                    "js", "text/javascript; charset=utf-8",
+                    "css", "text/css; charset=utf-8",
+                    "json", "application/json",
+                    "svg", "image/svg+xml",
+                    "png", "image/png",
+                    "gz", "application/gzip");
+
+    private static final Map<String, WebJarFile> LIBRARIES =
+            Map.of(
+                    "lib/lit-html.js", new WebJarFile("org.webjars.npm", "lit-html", "lit-html.js"),
+                    "lib/chart.js", new WebJarFile("org.webjars", "chartjs", "dist/chart.umd.js"),
+                    "lib/leaflet.js",
+                            new WebJarFile("org.webjars.npm", "leaflet", "dist/leaflet-src.esm.js"),
+                    "lib/leaflet.css",
+                            new WebJarFile("org.webjars.npm", "leaflet", "dist/leaflet.css"));
+
+    private static final Map<String, Asset> ASSETS = new ConcurrentHashMap<>();
+
+    private record WebJarFile(String group, String artifact, String file) {
+        /** The directory in a WebJar is named by its version. */
+        String resource() throws IOException {
+            String pom = "/META-INF/maven/" + group + "/" + artifact + "/pom.properties";
+            Properties properties = new Properties();
+            properties.load(new ByteArrayInputStream(read(pom).orElseThrow()));
+            String version = properties.getProperty("version");
+            return String.join("/", "/META-INF/resources/webjars", artifact, version, file);
+        }
+    }
 
     private Console() {}
 
-    /** All of them, read from the class path. */
-    public static List<Asset> assets() {
-        return List.of(
-                asset("/", "text/html; charset=utf-8", OWN + "index.html"),
-                page("hotel", "Harbour Hotel"),
-                asset("/console/hotel.js", SCRIPT, OWN + "hotel.js"),
-                page("payments", "Payments"),
-                asset("/console/payments.js", SCRIPT, OWN + "payments.js"),
-                asset("/console/forms.js", SCRIPT, OWN + "forms.js"),
-                asset("/console/console.css", "text/css; charset=utf-8", OWN + "console.css"),
-                asset("/console/manual.css", "text/css; charset=utf-8", OWN + "manual.css"),
-                asset("/console/manual.js", SCRIPT, OWN + "manual.js"),
-                asset("/console/manual-api.js", SCRIPT, OWN + "manual-api.js"),
-                asset("/console/calls.js", SCRIPT, OWN + "calls.js"),
-                asset("/console/console.js", SCRIPT, OWN + "console.js"),
-                asset("/console/alerts", "text/html; charset=utf-8", OWN + "alerts.html"),
-                asset("/console/alerts.js", SCRIPT, OWN + "alerts.js"),
-                asset("/console/metrics.js", SCRIPT, OWN + "metrics.js"),
-                asset("/console/pay.js", SCRIPT, OWN + "pay.js"),
-                asset("/console/account.js", SCRIPT, OWN + "account.js"),
-                asset("/console/tail.js", SCRIPT, OWN + "tail.js"),
-                asset("/console/transit.js", SCRIPT, OWN + "transit.js"),
-                asset("/console/leaderboard.js", SCRIPT, OWN + "leaderboard.js"),
-                asset("/console/land.js", SCRIPT, OWN + "land.js"),
-                asset("/console/land.json.gz", "application/gzip", OWN + "land.json.gz"),
-                asset("/console/places.js", SCRIPT, OWN + "places.js"),
-                asset("/console/queue.js", SCRIPT, OWN + "queue.js"),
-                asset("/console/friends.js", SCRIPT, OWN + "friends.js"),
-                asset("/console/sparkline.js", SCRIPT, OWN + "sparkline.js"),
-                asset(
-                        "/console/chart.js",
-                        SCRIPT,
-                        CHART_HOME + chartVersion() + "/dist/chart.umd.js"));
+    /** The file with this path below {@code /console/}, or the page if it routes the path. */
+    public static Optional<Asset> asset(List<String> path) {
+        String name =
+                path.isEmpty() || SECTION.matcher(path.get(0)).matches()
+                        ? PAGE
+                        : String.join("/", path);
+        return Optional.ofNullable(ASSETS.computeIfAbsent(name, key -> load(key).orElse(null)));
     }
 
-    /** A page whose content {@code name.html} is wrapped in the common layout. */
-    private static Asset page(String name, String title) {
-        String content = Buffer.buffer(read(OWN + name + ".html")).toString();
-        String html =
-                Buffer.buffer(read(OWN + "frame.html"))
-                        .toString()
-                        .replace("{{title}}", title)
-                        .replace("{{name}}", name)
-                        .replace("{{content}}", content);
-        return new Asset(OWN + name, "text/html; charset=utf-8", Buffer.buffer(html));
-    }
-
-    private static Asset asset(String path, String type, String resource) {
-        return new Asset(path, type, Buffer.buffer(read(resource)));
-    }
-
-    /** The directory in the WebJar is named by its version. */
-    private static String chartVersion() {
-        Properties properties = new Properties();
-        try (InputStream stream = open(CHART_POM)) {
-            properties.load(stream);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private static Optional<Asset> load(String name) {
+        Matcher file = FILE.matcher(name);
+        if (!file.matches() || !TYPES.containsKey(file.group(1))) {
+            return Optional.empty();
         }
-        return properties.getProperty("version");
-    }
-
-    private static byte[] read(String resource) {
-        try (InputStream stream = open(resource)) {
-            return stream.readAllBytes();
+        try {
+            String own = name.equals("sample.json") ? "/sample/sample.json" : "/console/" + name;
+            return read(LIBRARIES.containsKey(name) ? LIBRARIES.get(name).resource() : own)
+                    .map(bytes -> new Asset(TYPES.get(file.group(1)), Buffer.buffer(bytes)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static InputStream open(String resource) {
-        InputStream stream = Console.class.getResourceAsStream(resource);
-        Invariant.hold(stream != null, "the build has left out " + resource);
-        return stream;
+    private static Optional<byte[]> read(String resource) throws IOException {
+        try (InputStream stream = Console.class.getResourceAsStream(resource)) {
+            return stream == null ? Optional.empty() : Optional.of(stream.readAllBytes());
+        }
     }
 }

@@ -8,8 +8,10 @@ import io.micrometer.core.instrument.distribution.CountAtBucket;
 import io.micrometer.core.instrument.search.Search;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.feature.Feature;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,8 +31,14 @@ public final class LiveFigures implements Document {
     private final MeterRegistry registry;
     private final int partitions;
 
+    /** The system of each event type. */
+    private final Map<String, String> systems = new HashMap<>();
+
     /** The figures of partitions 1 to {@code partitions}, found in a registry. */
-    public LiveFigures(MeterRegistry registry, int partitions) {
+    public LiveFigures(MeterRegistry registry, int partitions, List<Feature<?>> features) {
+        for (Feature<?> feature : features) {
+            feature.events().forEach(type -> systems.put(type.name(), feature.access().system()));
+        }
         this.registry = registry;
         this.partitions = partitions;
     }
@@ -43,6 +51,37 @@ public final class LiveFigures implements Document {
         out.list("partitions", all);
         List<Document> ports = PORTS.stream().map(this::port).toList();
         out.list("ports", ports);
+        out.object("systems", this::systems);
+        out.list(
+                "replicas",
+                registry.find("windlass_replica_lag_seconds").gauges().stream()
+                        .map(LiveFigures::replica)
+                        .toList());
+    }
+
+    /** Writes the events of each system; locations and samples count as events. */
+    private void systems(DocumentWriter out) {
+        Map<String, Double> sums = new TreeMap<>();
+        for (Counter counter : registry.find("windlass_events").counters()) {
+            sums.merge(systems.get(counter.getId().getTag("type")), counter.count(), Double::sum);
+        }
+        Map.of("friends", "windlass_history_locations", "metrics", "windlass.samples.written")
+                .forEach(
+                        (system, meter) ->
+                                registry.find(meter)
+                                        .functionCounters()
+                                        .forEach(
+                                                one ->
+                                                        sums.merge(
+                                                                system, one.count(), Double::sum)));
+        sums.forEach((system, sum) -> out.number(system, sum.longValue()));
+    }
+
+    private static Document replica(Gauge lag) {
+        return out -> {
+            out.text("partition", lag.getId().getTag("partition"));
+            out.number("lag_micros", (long) (lag.value() * TimeUnit.SECONDS.toMicros(1)));
+        };
     }
 
     private Document partition(int number) {

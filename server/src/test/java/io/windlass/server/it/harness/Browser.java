@@ -138,6 +138,20 @@ public final class Browser implements AutoCloseable, WebSocket.Listener {
                 new JsonObject().put("features", new JsonArray().add(preference)));
     }
 
+    /** Runs a script in every page that is opened from now on, before the page's own. */
+    public void preload(String script) {
+        call("Page.enable", new JsonObject());
+        call("Page.addScriptToEvaluateOnNewDocument", new JsonObject().put("source", script));
+    }
+
+    /** Sets the width of the window, in pixels. */
+    public void resize(int width) {
+        call(
+                "Emulation.setDeviceMetricsOverride",
+                JsonObject.of(
+                        "width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
+    }
+
     /** Saves a screenshot. */
     public void picture(Path file) throws IOException {
         JsonObject shot = call("Page.captureScreenshot", new JsonObject());

@@ -218,7 +218,7 @@ public class HttpVerticleTest {
         Response page = client.get("/").read();
         assertTrue(page.header("content-type").startsWith("text/html"));
         assertEquals("a page", page.body());
-        assertEquals("default-src 'self'", page.header("content-security-policy"));
+        assertTrue(page.header("content-security-policy").startsWith("default-src 'self';"));
         assertEquals(400, client.get("/v1/console/live").read().status());
         server.status.trouble =
                 Optional.of(new Unavailable(Unavailable.Reason.STARTING, "recovering"));

@@ -114,8 +114,8 @@ public final class ServerFixture implements AutoCloseable {
         }
 
         @Override
-        public List<Asset> console() {
-            return List.of(new Asset("/", "text/html; charset=utf-8", Buffer.buffer("a page")));
+        public Optional<Asset> console(List<String> path) {
+            return Optional.of(new Asset("text/html; charset=utf-8", Buffer.buffer("a page")));
         }
 
         @Override

@@ -39,6 +39,8 @@ final class NodePaths {
                                     "Lets the streams of an older token go on under this one")
                             .needs("previous")
                             .granted(DescribedPath.ANY_KEY),
+                    path("GET /v1/whoami", "Reads the tenant and the grants of the caller")
+                            .granted(DescribedPath.ANY_KEY),
                     path("GET /v1/cluster", "Reads the nodes, replicas, leaders and moves")
                             .granted("read"),
                     path("POST /v1/cluster/rebalance", "Spreads the replicas evenly over the nodes")

@@ -3,11 +3,8 @@ package io.windlass.edge.http.pages;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.http.handler.DescribedHandler;
-import io.windlass.edge.http.handler.EntityTags;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
@@ -22,20 +19,11 @@ import java.util.Optional;
  * block an event loop and many nodes never need it. Used on one event loop.
  */
 final class DescriptionPage implements HttpHandler {
-    private static final int OK = 200;
-
     private final Vertx vertx;
     private final String version;
     private final List<Feature<?>> features;
     private final List<DescribedHandler> more;
-    private Optional<Future<Document>> document = Optional.empty();
-
-    /**
-     * The document.
-     *
-     * @param tag its ETag
-     */
-    private record Document(Buffer text, String tag) {}
+    private Optional<Future<Asset>> document = Optional.empty();
 
     /**
      * Describes everything that the node serves.
@@ -57,25 +45,13 @@ final class DescriptionPage implements HttpHandler {
             document = Optional.of(vertx.executeBlocking(this::make, false));
         }
         document.get()
-                .onSuccess(made -> send(request, made))
+                .onSuccess(made -> made.send(request))
                 .onFailure(bug -> Responder.fail(request.response(), bug));
     }
 
-    private Document make() {
+    private Asset make() {
         List<DescribedPath> paths = more.stream().map(DescribedHandler::path).toList();
         Buffer text = Buffer.buffer(OpenApi.of(version, features, ProblemPages::troubles, paths));
-        return new Document(text, '"' + Integer.toHexString(text.hashCode()) + '"');
-    }
-
-    private static void send(HttpServerRequest request, Document made) {
-        HttpServerResponse response = request.response();
-        response.putHeader(HttpHeaders.ETAG, made.tag());
-        response.putHeader(HttpHeaders.CACHE_CONTROL, DocsPages.ASK_AGAIN);
-        int status = EntityTags.status(request, made.tag());
-        if (status == OK) {
-            Responder.send(response, OK, MediaTypes.JSON, made.text());
-        } else {
-            response.setStatusCode(status).end();
-        }
+        return new Asset(MediaTypes.JSON.toString(), text);
     }
 }

@@ -5,6 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.http.connection.Connections;
+import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.http.handler.Routes;
@@ -23,7 +24,14 @@ public final class NodePages {
     private static final Document LIVE = out -> out.text("status", "live");
 
     /** The console's content security policy: it loads only same-origin resources. */
-    private static final String OWN_FILES_ONLY = "default-src 'self'";
+    private static final String OWN_FILES_ONLY =
+            "default-src 'self'; img-src 'self' data:; base-uri 'none'; frame-ancestors 'none'";
+
+    /** The most segments that an address has below {@code /console/}. */
+    private static final int CONSOLE_DEPTH = 6;
+
+    private static final Problem NO_FILE =
+            Problem.of(ProblemKind.NOT_FOUND, "the console has no such page: see /");
 
     private final Vertx vertx;
     private final NodeStatus status;
@@ -38,7 +46,12 @@ public final class NodePages {
     }
 
     public void addTo(Routes handlers, Connections connections) {
-        status.console().forEach(asset -> add(handlers, asset.path(), page(asset)));
+        HttpHandler console = (request, values, startNanos) -> console(request, values);
+        handlers.add("GET", "/", console);
+        handlers.add("GET", "/console/", console);
+        for (int depth = 0; depth <= CONSOLE_DEPTH; depth++) {
+            handlers.add("GET", "/console" + "/{segment}".repeat(depth), console);
+        }
         handlers.add("GET", "/v1/console/live", new LiveHandler(vertx, status, connections));
         add(handlers, "/health/live", response -> json(response, LIVE));
         handlers.add("GET", "/health/ready", (request, values, startNanos) -> ready(request));
@@ -52,11 +65,19 @@ public final class NodePages {
         handlers.add("GET", path, (request, values, startNanos) -> page.send(request.response()));
     }
 
-    private static Page page(Asset asset) {
-        return response -> {
-            response.putHeader("Content-Security-Policy", OWN_FILES_ONLY);
-            Responder.send(response, 200, asset.type(), asset.bytes());
-        };
+    private void console(HttpServerRequest request, List<String> path) {
+        vertx.executeBlocking(() -> status.console(path), false)
+                .onSuccess(
+                        found ->
+                                found.ifPresentOrElse(
+                                        asset -> send(request, asset),
+                                        () -> Responder.send(request.response(), NO_FILE)))
+                .onFailure(bug -> Responder.fail(request.response(), bug));
+    }
+
+    private static void send(HttpServerRequest request, Asset asset) {
+        request.response().putHeader("Content-Security-Policy", OWN_FILES_ONLY);
+        asset.send(request);
     }
 
     /**

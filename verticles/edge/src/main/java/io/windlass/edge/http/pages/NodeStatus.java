@@ -16,9 +16,12 @@ public interface NodeStatus {
     /** The body of {@code GET /v1/info}. */
     Document info();
 
-    /** The files of the node's console, its page at {@code /} among them. */
-    default List<Asset> console() {
-        return List.of();
+    /**
+     * A file of the console, or its page, by the segments of the path below {@code /console/}. May
+     * read from the class path, so call it on a worker thread.
+     */
+    default Optional<Asset> console(List<String> path) {
+        return Optional.empty();
     }
 
     /**

@@ -1,0 +1,24 @@
+/** The sections of the console, in the order of the sidebar. */
+import { session } from './core/session.js';
+import { cluster } from './systems/cluster.js';
+import { keys } from './systems/keys.js';
+import { webhooks } from './systems/webhooks.js';
+
+/** @typedef {import('./core/router.js').Section} Section */
+
+/** @type {Record<string, Section[]>} */
+export const GROUPS = {
+  Money: [],
+
+  Apps: [],
+
+  Data: [],
+
+  Operations: [webhooks, keys, cluster],
+};
+
+export const SECTIONS = Object.values(GROUPS).flat();
+
+/** Whether the node serves the system of a section. @param {Section} section */
+export const isOn = (section) => GROUPS.Operations.includes(section) || section.system === ''
+  || session.info.systems.includes(section.system === 'alerts' ? 'metrics' : section.system);

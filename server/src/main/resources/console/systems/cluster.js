@@ -1,0 +1,152 @@
+/** Nodes by partitions, and the load and the budgets of this node. */
+import { get, send } from '../core/api.js';
+import { chart } from '../core/chart.js';
+import { action } from '../core/forms.js';
+import { between, ticks } from '../core/live.js';
+import { badge, bytes, card, columns, figures, html, id, notice, number, sectionHeading, table } from '../core/ui.js';
+
+/** @typedef {import('../core/api.js').Json} Json */
+
+const LAG_MICROS = 1_000_000;
+
+/** @param {Json} state of the cluster */
+function operations(state) {
+  if (state.nodes.length < 2) return [];
+  const grant = 'cluster:operate';
+  return [
+    action({
+      label: 'Hand over', grant, about: 'The node that serves this page gives its leaderships to other nodes.',
+      run: () => send('POST', '/v1/cluster/handover').then(({ partitions }) => {
+        const kept = partitions.filter((/** @type {Json} */ one) => one.role === 'leading').length;
+        return kept > 0 ? { message: `This node still leads ${kept} partitions.`, tone: 'warn' }
+          : { message: 'Other nodes lead all partitions.' };
+      }),
+    }),
+    state.replicas > 0 ? action({
+      label: 'Rebalance', grant, about: 'Moves replicas until every node has equally many. Requests go on meanwhile.',
+      run: () => send('POST', '/v1/cluster/rebalance')
+        .then(({ moves }) => ({ message: `${moves.length} moves began.` })),
+    }) : '',
+  ];
+}
+
+/** @param {Json} state @param {Json} info of this node */
+function partitions(state, info) {
+  const own = (/** @type {Json[]} */ all, /** @type {Json} */ row) => all
+    .find((one) => one.partition === row.partition);
+  return table('Partitions', [
+    { label: 'Partition', cell: (row) => id(row.partition) },
+    { label: 'Group', cell: (row) => row.group },
+    ...state.nodes.map((/** @type {Json} */ { name, up }) => ({
+      label: `Node ${name}`,
+      cell(/** @type {Json} */ row) {
+        if (!row.replicas.includes(name)) return undefined;
+        return badge(up ? (row.leader === name ? 'leader' : 'follower') : 'down');
+      },
+    })),
+    { label: 'Position here', number: true, cell: (row) => id(own(info.partitions, row)?.position) },
+    { label: 'Lag here, ms', number: true,
+      cell: (row) => number(own(ticks.at(-1)?.replicas ?? [], row)?.lag_micros / 1000, 1) },
+  ], state.partitions);
+}
+
+async function nodesPage() {
+  const [state, info] = await Promise.all([get('/v1/cluster'), get('/v1/info')]);
+  const count = (/** @type {(row: Json) => boolean} */ test) => state.partitions.filter(test).length;
+  return html`${sectionHeading(cluster, operations(state))}
+  ${state.rebalancing ? notice(`A rebalance is running: ${state.moves.length} moves are left.`, 'warn') : ''}
+  ${card('Nodes', table('Nodes', [
+    { label: 'Node', cell: (node) => `${node.name}${node.name === info.node_id ? ' (this one)' : ''}` },
+    { label: 'Status', cell: (node) => badge(node.leaving ? 'leaving' : (node.up ? 'up' : 'down')) },
+    { label: 'Version', cell: (node) => node.version },
+    { label: 'Zone', cell: (node) => node.zone },
+    { label: 'Replicas', number: true, cell: (node) => count((row) => row.replicas.includes(node.name)) },
+    { label: 'Leaders', number: true, cell: (node) => count((row) => row.leader === node.name) },
+  ], state.nodes))}
+  ${card('Partitions', partitions(state, info))}`;
+}
+
+/** The growth of a counter over all partitions of money. @param {Json} before @param {Json} now @param {string} name */
+const growth = (before, now, name) => now.partitions.reduce((/** @type {number} */ sum, /** @type {Json} */ one,
+  /** @type {number} */ i) => sum + ((one[name] - before.partitions[i][name]) || 0), 0);
+
+/**
+ * The latency in ms below which a share of the answers between two histograms lies; NaN without answers.
+ * @param {{micros: number, count: number}[]} before @param {{micros: number, count: number}[]} now cumulative
+ * @param {number} share
+ */
+function percentile(before, now, share) {
+  const counts = now.map((bucket, i) => bucket.count - (before[i]?.count ?? 0));
+  const wanted = (counts.at(-1) ?? 0) * share;
+  if (wanted === 0) return NaN;
+  const at = counts.findIndex((count) => count >= wanted);
+  const [low, below] = at === 0 ? [0, 0] : [now[at - 1].micros, counts[at - 1]];
+  return (low + (now[at].micros - low) * (wanted - below) / (counts[at] - below)) / 1000;
+}
+
+function loadPage() {
+  const transfers = between((before, now, seconds) => growth(before, now, 'transfers') / seconds);
+  const frames = between((before, now) => growth(before, now, 'events') / growth(before, now, 'frames'));
+  const syncs = between((before, now) => growth(before, now, 'sync_nanos') / 1e6 / growth(before, now, 'syncs'));
+  const latencies = ['HTTP', 'binary'].flatMap((port, i) => [50, 99].map((rank) => ({
+    label: `${port} p${rank}`,
+    points: between(
+      (before, now) => percentile(before.ports[i].latencies ?? [], now.ports[i].latencies ?? [], rank / 100)),
+  })));
+  const lines = (/** @type {string} */ label, /** @type {import('../core/chart.js').Series[]} */ series) => (
+    card(label, chart(`${label} in the last two minutes`, { series })));
+  const ports = ticks.at(-1)?.ports ?? [];
+  return html`${sectionHeading(cluster)}
+  ${figures({
+    'Transfers a second': number(transfers.at(-1)?.[1]),
+    'Peak in two minutes': number(Math.max(0, ...transfers.map(([, rate]) => rate))),
+    'HTTP connections': number(ports[0]?.connections),
+    'Binary connections': number(ports[1]?.connections),
+  })}
+  ${columns(lines('Transfers a second', [{ label: 'Transfers', points: transfers }]), lines('Latency, ms', latencies))}
+  ${columns(lines('Events in a commit', [{ label: 'Events', points: frames }]),
+    lines('Disk sync, ms', [{ label: 'Mean', points: syncs }]))}`;
+}
+
+async function budgetsPage() {
+  const { memory, disk } = await get('/v1/info');
+  return html`${sectionHeading(cluster)}
+  ${figures({ Heap: bytes(memory.heap_bytes), 'Free disk': bytes(disk.free_bytes),
+    'Disk reserve': bytes(disk.reserve_bytes) })}
+  ${card('Memory budgets of this node', table('Memory budgets', [
+    { label: 'Budget', cell: (row) => row.name },
+    { label: 'Share used',
+      cell: (row) => html`<progress aria-label=${row.name} max=${row.limit_bytes}
+        value=${row.used_bytes}></progress>` },
+    { label: 'Used', number: true, cell: (row) => bytes(row.used_bytes) },
+    { label: 'Limit', number: true, cell: (row) => bytes(row.limit_bytes) },
+  ], memory.parts))}`;
+}
+
+async function attention() {
+  const [state, info] = await Promise.all([get('/v1/cluster'), get('/v1/info')]);
+  /** @type {(rows: Json[], text: (row: Json) => string | false, page?: string) => {text: string, href: string}[]} */
+  const say = (rows, text, page = '') => rows.map(text).flatMap(
+    (one) => (one ? [{ text: one, href: `/console/cluster${page}` }] : []));
+  return [
+    ...say(state.nodes, (node) => !node.up && `Node ${node.name} is down`),
+    ...say(state.partitions, (row) => !row.leader && `Partition ${row.partition} has no leader`),
+    ...say(info.partitions, (row) => row.failure && `Partition ${row.partition} has failed: ${row.failure}`),
+    ...say(ticks.at(-1)?.replicas ?? [], (row) => row.lag_micros > LAG_MICROS
+      && `Partition ${row.partition} lags by ${number(row.lag_micros / 1e6)} s on this node`),
+    ...say(info.refusing_writes, (row) => `${row.system} refuses writes: ${row.detail}`, '/budgets'),
+  ];
+}
+
+/** @type {import('../core/router.js').Section} */
+export const cluster = {
+  name: 'cluster', title: 'Cluster', system: 'cluster', manual: 'cluster',
+  icon: 'M4 4h16v6H4zM4 14h16v6H4zM8 7h.01M8 17h.01',
+  purpose: 'The nodes, and the replicas of each partition on them.',
+  pages: [
+    { path: '', tab: 'Nodes', view: nodesPage },
+    { path: 'load', tab: 'Load', view: loadPage, seconds: 1 },
+    { path: 'budgets', tab: 'Memory and disk', view: budgetsPage },
+  ],
+  attention,
+};
