@@ -124,7 +124,7 @@ class LiveFiguresTest {
     }
 
     private JsonObject told(int partitions) {
-        return new JsonObject(JsonWriter.write(new LiveFigures(registry, partitions, java.util.List.of())));
+        return new JsonObject(JsonWriter.write(new LiveFigures(registry, partitions, List.of())));
     }
 
     private JsonObject partition(int index, int partitions) {

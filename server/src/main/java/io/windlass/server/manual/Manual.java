@@ -43,9 +43,7 @@ public final class Manual {
     private static Optional<Asset> cached(
             String name, CharSequence type, Supplier<Buffer> content) {
         return Optional.of(
-                FILES.computeIfAbsent(
-                        name,
-                        key -> new Asset(Markdown.ADDRESS + name, type.toString(), content.get())));
+                FILES.computeIfAbsent(name, key -> new Asset(type.toString(), content.get())));
     }
 
     private static Buffer html(Contents.Page page) {
