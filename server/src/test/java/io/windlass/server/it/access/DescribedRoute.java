@@ -37,7 +37,7 @@ record DescribedRoute(
         return routes;
     }
 
-    private static DescribedRoute of(String method, String path, JsonNode operation) {
+    static DescribedRoute of(String method, String path, JsonNode operation) {
         JsonNode example = operation.at("/requestBody/content/application~1json/example");
         ObjectNode members =
                 example.isObject() ? example.deepCopy() : JsonNodeFactory.instance.objectNode();

@@ -53,9 +53,7 @@ public record Client(URI base, HttpClient http, String key) {
 
     /** Sends POST with a JSON body and a header. */
     public Got post(String path, String body, String header, String value) {
-        HttpRequest plain = json(path, "POST", body);
-        return mustSend(
-                HttpRequest.newBuilder(plain, (name, old) -> true).header(header, value).build());
+        return send("POST", path, body, header, value);
     }
 
     /** Sends DELETE. */
@@ -70,6 +68,13 @@ public record Client(URI base, HttpClient http, String key) {
                         .header("Content-Type", type)
                         .method(method, HttpRequest.BodyPublishers.ofString(body))
                         .build());
+    }
+
+    /** Sends any method with a JSON body and a header. */
+    public Got send(String method, String path, String body, String header, String value) {
+        HttpRequest plain = json(path, method, body);
+        return mustSend(
+                HttpRequest.newBuilder(plain, (name, old) -> true).header(header, value).build());
     }
 
     /** Sends POST; the server may die before it answers. */

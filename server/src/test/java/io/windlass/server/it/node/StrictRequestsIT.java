@@ -12,11 +12,16 @@ import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,6 +32,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class StrictRequestsIT {
     private static final String MISSPELT = "misspelt_member";
+    private static final int UUID_CHARS = 36;
+
+    /** The numbers among the parameters whose description has no example. */
+    private static final Set<String> UNTYPED =
+            Set.of("limit", "seconds", "time", "start", "end", "step", "timeout");
 
     @TempDir private static Path data;
     private static RunningServer server;
@@ -100,6 +110,125 @@ class StrictRequestsIT {
             }
         }
         assertEquals(List.of(), forgetful);
+    }
+
+    @Test
+    void aNumberInAQueryMayHaveAnExponent() {
+        List<String> differing = new ArrayList<>();
+        int numbers = 0;
+        for (Map.Entry<String, JsonNode> path : document.get("paths").properties()) {
+            for (Map.Entry<String, JsonNode> method : path.getValue().properties()) {
+                for (JsonNode parameter : method.getValue().path("parameters")) {
+                    String name = parameter.path("name").asText();
+                    String plain =
+                            parameter
+                                    .at("/schema/examples/0")
+                                    .asText(UNTYPED.contains(name) ? "20" : "");
+                    if (parameter.path("in").asText().equals("query")
+                            && !name.equals("cursor")
+                            && plain.matches("-?[0-9][-0-9.,]*")
+                            && !plain.matches("[0-9]+-.*")) {
+                        numbers++;
+                        String target =
+                                filled(path.getKey(), method.getValue())
+                                        + query(method.getValue(), name);
+                        differing.addAll(
+                                differing(method.getKey().toUpperCase(Locale.ROOT), target, plain));
+                    }
+                }
+            }
+        }
+        assertEquals(List.of(), differing);
+        assertTrue(numbers > 60, "numbers: " + numbers);
+    }
+
+    /** The notations of Java, Python and JavaScript that get another answer than {@code plain}. */
+    private static List<String> differing(String method, String target, String plain) {
+        Got expected = server.client().send(method, target + plain, "application/json", "");
+        List<String> differing = new ArrayList<>();
+        for (String notation : List.of("%.6E", "%.6e", "%.3f")) {
+            String written =
+                    Stream.of(plain.split(",", -1))
+                            .map(one -> String.format(Locale.ROOT, notation, new BigDecimal(one)))
+                            .collect(Collectors.joining(","));
+            Got got = server.client().send(method, target + written, "application/json", "");
+            if (got.status() != expected.status()
+                    || (got.status() == 400 && !got.body().equals(expected.body()))) {
+                differing.add(target + written + ": " + got.status());
+            }
+        }
+        return differing;
+    }
+
+    /** The examples of the required parameters, and the start of {@code last}. */
+    private static String query(JsonNode operation, String last) {
+        StringJoiner query = new StringJoiner("&", "?", "");
+        for (JsonNode one : operation.path("parameters")) {
+            String name = one.path("name").asText();
+            boolean isNeeded = one.path("required").asBoolean() || name.equals("path");
+            if (isNeeded && one.path("in").asText().equals("query") && !name.equals(last)) {
+                query.add(
+                        name
+                                + "="
+                                + one.at("/schema/examples/0")
+                                        .asText(name.equals("path") ? "/v1" : "1"));
+            }
+        }
+        return query.add(last + "=").toString();
+    }
+
+    @Test
+    void aLongListFitsItsRequestAndItsRefusalNamesTheBadItem() {
+        List<String> faults = new ArrayList<>();
+        int lists = 0;
+        for (Operation operation : operations()) {
+            for (Map.Entry<String, JsonNode> member :
+                    operation.schema.path("properties").properties()) {
+                JsonNode schema = resolved(member.getValue());
+                if (schema.has("items") && operation.example.has(member.getKey())) {
+                    lists++;
+                    faults.addAll(
+                            faults(
+                                    operation,
+                                    member.getKey(),
+                                    schema.path("maxItems").asInt(1_000)));
+                }
+            }
+        }
+        assertEquals(List.of(), faults);
+        assertTrue(lists > 25, "lists: " + lists);
+    }
+
+    /** Sends a full list whose ids are as long as a UUID, and whose last item is bad. */
+    private static List<String> faults(Operation operation, String member, int count) {
+        ObjectNode body = operation.example.deepCopy();
+        JsonNode item = body.get(member).get(0);
+        ArrayNode items = body.putArray(member);
+        while (items.size() < count - 1) {
+            items.add(item);
+        }
+        items.add(true);
+        int texts =
+                item.isObject() ? (int) item.valueStream().filter(JsonNode::isTextual).count() : 1;
+        String padding = " ".repeat(count * texts * UUID_CHARS);
+        Got got =
+                server.client()
+                        .send(operation.method, operation.path, "application/json", body + padding);
+        boolean isNamed =
+                got.status() == 200
+                        ? got.at("/results/" + (count - 1) + "/http_status").equals("400")
+                        : got.at("/errors/0/pointer").equals("/" + member + "/" + (count - 1));
+        return isNamed
+                ? List.of()
+                : List.of(
+                        operation.path
+                                + " "
+                                + member
+                                + ": "
+                                + got.status()
+                                + " "
+                                + got.at("/detail")
+                                + got.at("/errors/0/pointer"));
     }
 
     /** A PUT that creates for good refuses the second request, and so forgets nothing. */

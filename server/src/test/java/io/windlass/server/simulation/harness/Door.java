@@ -66,8 +66,9 @@ final class Door<S> {
         }
         Endpoint<S> endpoint = endpoints.get(call.endpoint());
         Request request = good(ReadRequest.read(0, shared, endpoint.fields(), call.fields()), call);
-        if (endpoint.verb() instanceof Verb.Submit<S> submit) {
-            Verb.Intent<S> intent = good(submit.reader().read(request), call).in(lives.size(), 1);
+        if (endpoint.verb() instanceof Verb.Submit<S>
+                || call.endpoint().startsWith("POST /v1/accounts/")) {
+            Verb.Intent<S> intent = intent(endpoint.verb(), request, call).in(lives.size(), 1);
             // A change of stripes waits for none, so that transfers race with it. Groups with hold
             // legs run without their plan, since the model knows no leg that funds another.
             boolean isPlanned =
@@ -102,6 +103,14 @@ final class Door<S> {
                     good(((Verb.Ask<S>) endpoint.verb()).reader().read(request), call);
             ask(asking, false, onReply);
         }
+    }
+
+    /** The plan of a change of an account has one step, unless it has a precondition. */
+    private Verb.Intent<S> intent(Verb<S> verb, Request request, Call call) {
+        return verb instanceof Verb.Run<S> planned
+                ? ((Plan.Execute<S>) good(planned.reader().read(request), call).begin(lives.size()))
+                        .intent()
+                : good(((Verb.Submit<S>) verb).reader().read(request), call);
     }
 
     void run(Plan<S> plan, Consumer<Reply> onReply) {

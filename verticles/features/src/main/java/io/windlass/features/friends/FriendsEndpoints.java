@@ -214,16 +214,21 @@ final class FriendsEndpoints {
     }
 
     private static Endpoint<Friends> deleteUser() {
-        return RecordEndpoint.delete(
-                        411,
-                        USER,
-                        Endpoint.Scope.WRITE,
-                        "Deletes a user's profile, friendships and locations")
-                .runs(
-                        UserId.class,
-                        RecordEndpoint.result(UserDeletion.Deleted.class),
-                        Answer.Success.DONE,
-                        (user, request) -> Read.good(new UserDeletion(user)));
+        return Preconditions.withIfMatch(
+                RecordEndpoint.delete(
+                                411,
+                                USER,
+                                Endpoint.Scope.WRITE,
+                                "Deletes a user's profile, friendships and locations")
+                        .runs(
+                                UserId.class,
+                                RecordEndpoint.result(UserDeletion.Deleted.class),
+                                Answer.Success.DONE,
+                                (user, request) ->
+                                        Read.good(
+                                                new UserDeletion(
+                                                        user,
+                                                        request.find(Preconditions.IF_MATCH)))));
     }
 
     private static Endpoint<Friends> findFriend() {

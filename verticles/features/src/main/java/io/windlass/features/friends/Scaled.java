@@ -2,10 +2,10 @@ package io.windlass.features.friends;
 
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.PlainText;
 import io.windlass.kernel.field.Read;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.regex.Pattern;
 
 /**
  * Reads a decimal as a fixed-point integer, rounding excess digits.
@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
  * @param max the maximum, before scaling
  */
 record Scaled(int places, int min, int max) implements FieldType<Long> {
-    private static final Pattern TEXT = Pattern.compile("-?[0-9]{1,9}(\\.[0-9]{1,18})?");
 
     /** Returns a variant that also accepts the number as a string, for query parameters. */
     FieldType<Long> inQuery() {
@@ -47,11 +46,7 @@ record Scaled(int places, int min, int max) implements FieldType<Long> {
     private record InQuery(Scaled number) implements FieldType<Long> {
         @Override
         public Read<Long> read(String name, Object raw) {
-            return number.read(
-                    name,
-                    raw instanceof String text && TEXT.matcher(text).matches()
-                            ? new BigDecimal(text)
-                            : raw);
+            return number.read(name, PlainText.raw(raw));
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.windlass.features.friends.state.Pair;
 import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
@@ -16,12 +17,15 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Deletes a user: first the friendships, in the partitions that own them, then the rest. Each step
  * is idempotent, so a client repeats a request that has failed.
+ *
+ * @param tags those of {@code If-Match}; they are checked before the first step
  */
-record UserDeletion(UserId user) implements Plan<Friends> {
+record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends> {
     /** The friendships that one command ends. */
     private static final int STEP = 200;
 
@@ -31,7 +35,26 @@ record UserDeletion(UserId user) implements Plan<Friends> {
 
     @Override
     public Step<Friends> begin(int partitions) {
-        return unfriend(0, partitions);
+        if (tags.isEmpty()) {
+            return unfriend(0, partitions);
+        }
+        List<Boolean> holds = new ArrayList<>();
+        return new Ask<>(
+                Map.of(user.home(partitions), new HasTag(user, tags.get()).into(holds::add)),
+                Plan.ifAccepted(
+                        () ->
+                                holds.contains(false)
+                                        ? new Done<>(
+                                                Answer.rejected(
+                                                        Preconditions.Refusal.PRECONDITION_FAILED))
+                                        : unfriend(0, partitions)));
+    }
+
+    private record HasTag(UserId user, String tags) implements RowLookup<Friends, Boolean> {
+        @Override
+        public Boolean read(Friends committed, Moment now) {
+            return committed.user(user).filter(one -> Preconditions.hold(tags, one)).isPresent();
+        }
     }
 
     private Step<Friends> unfriend(int partition, int partitions) {

@@ -66,26 +66,27 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
     private static final int DUE_MAX = 1_000;
 
     private static final List<MessageType<Command<Payments>>> COMMANDS =
-            Stream.concat(
-                            MessageTypes.<Command<Payments>>of(
-                                    ShopCommand.class,
-                                    RefundOrder.class,
-                                    ProviderCommand.class,
-                                    SellerCommand.class,
-                                    BookCommand.class,
-                                    StripeCommand.class,
-                                    OrderCommand.class,
-                                    RiskCommand.class,
-                                    RunCommand.class,
-                                    ModeCommand.class,
-                                    ReportCommand.class,
-                                    FaultCommand.class,
-                                    SettleTransfer.class)
-                                    .stream(),
-                            Stream.concat(
-                                    Stream.of(Payments.CHANNELS.<Payments>command()),
-                                    Payments.ARCHIVE.<Payments>commands().stream()))
-                    .toList();
+            PaymentEndpoints.CONDITIONS.commands(
+                    Stream.concat(
+                                    MessageTypes.<Command<Payments>>of(
+                                            ShopCommand.class,
+                                            RefundOrder.class,
+                                            ProviderCommand.class,
+                                            SellerCommand.class,
+                                            BookCommand.class,
+                                            StripeCommand.class,
+                                            OrderCommand.class,
+                                            RiskCommand.class,
+                                            RunCommand.class,
+                                            ModeCommand.class,
+                                            ReportCommand.class,
+                                            FaultCommand.class,
+                                            SettleTransfer.class)
+                                            .stream(),
+                                    Stream.concat(
+                                            Stream.of(Payments.CHANNELS.<Payments>command()),
+                                            Payments.ARCHIVE.<Payments>commands().stream()))
+                            .toList());
     private static final List<MessageType<Event<Payments>>> EVENTS =
             Stream.concat(
                             MessageTypes.<Event<Payments>>of(
@@ -193,7 +194,7 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
 
     @Override
     public List<? extends Rejection> rejections() {
-        return List.of(PaymentRejection.values());
+        return PaymentRejection.all();
     }
 
     @Override

@@ -51,8 +51,10 @@ import io.windlass.features.wallet.tcc.EndBranch;
 import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.features.wallet.tcc.HearBranch;
 import io.windlass.features.wallet.tcc.TryBranch;
+import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.field.Glossary;
@@ -219,8 +221,8 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
     }
 
     @Override
-    public List<WalletRejection> rejections() {
-        return List.of(WalletRejection.values());
+    public List<Rejection> rejections() {
+        return Preconditions.withRefusal(WalletRejection.values());
     }
 
     @Override

@@ -24,8 +24,8 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
     private final Map<Long, Line> lines = new TreeMap<>();
     private int count;
 
-    /** The rows of one webhook: pending ones by due time, finished ones by id. */
-    private record Line(TreeMap<Place, Integer> waiting, TreeMap<Long, Integer> ended) {}
+    /** The rows of one webhook: the ids of pending ones by due time, finished ones by id. */
+    private record Line(TreeMap<Place, Long> waiting, TreeMap<Long, Integer> ended) {}
 
     private record Place(long nanos, int row) implements Comparable<Place> {
         @Override
@@ -46,7 +46,8 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
                 lines.computeIfAbsent(
                         delivery.webhook(), number -> new Line(new TreeMap<>(), new TreeMap<>()));
         if (delivery.isPending()) {
-            line.waiting.put(new Place(delivery.retry().nextNanos(), row), row);
+            line.waiting.put(
+                    new Place(delivery.retry().nextNanos(), row), delivery.id().deliveryId());
         } else {
             line.ended.put(delivery.id().deliveryId(), row);
         }
@@ -98,13 +99,14 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
         return surplus;
     }
 
-    /** The newest deliveries of a webhook, the newest first. */
-    List<Delivery> newest(long webhook, int limit) {
+    /** The deliveries of a webhook with ids below {@code before}, the newest first. */
+    List<Delivery> newest(long webhook, long before, int limit) {
         Line line = lines.getOrDefault(webhook, new Line(new TreeMap<>(), new TreeMap<>()));
-        List<Delivery> all = new ArrayList<>();
-        line.ended.descendingMap().values().stream().limit(limit).map(rows::at).forEach(all::add);
-        line.waiting.descendingMap().values().stream().limit(limit).map(rows::at).forEach(all::add);
-        all.sort((one, other) -> Long.compare(other.id().deliveryId(), one.id().deliveryId()));
-        return all.stream().limit(limit).toList();
+        TreeMap<Long, Integer> all = new TreeMap<>(line.ended);
+        line.waiting.forEach((place, id) -> all.put(id, place.row));
+        return all.headMap(before, false).descendingMap().values().stream()
+                .limit(limit)
+                .map(rows::at)
+                .toList();
     }
 }

@@ -1,8 +1,10 @@
 package io.windlass.features.webhooks;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.DecidedIds;
@@ -27,7 +29,12 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
      */
     @Message(value = 0x0A01, format = 2)
     record PutWebhook(Webhook.Id webhook, Webhook.Wish wish, String secret)
-            implements WebhooksCommand {
+            implements WebhooksCommand, Edit<Webhooks> {
+        @Override
+        public Optional<Document> edited(Webhooks state) {
+            return WebhooksQuestion.Entry.find(webhook, state);
+        }
+
         @Override
         public boolean isOpening() {
             return true;
@@ -51,7 +58,12 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
 
     /** Removes a webhook. */
     @Message(value = 0x0A02, format = 2)
-    record RemoveWebhook(Webhook.Id webhook) implements WebhooksCommand {
+    record RemoveWebhook(Webhook.Id webhook) implements WebhooksCommand, Edit<Webhooks> {
+        @Override
+        public Optional<Document> edited(Webhooks state) {
+            return WebhooksQuestion.Entry.find(webhook, state);
+        }
+
         @Override
         public boolean isFreeing() {
             return true;

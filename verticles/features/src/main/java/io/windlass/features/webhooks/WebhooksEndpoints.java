@@ -10,12 +10,15 @@ import static io.windlass.kernel.record.RecordEndpoint.put;
 
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.ports.Entropy;
 import java.util.List;
 import java.util.Set;
 
 /** The endpoints of webhooks. */
 final class WebhooksEndpoints {
+    static final Preconditions CONDITIONS = new Preconditions("webhooks", 0x0A09);
+
     private static final String ALL = "/v1/webhooks";
     static final String ANNOUNCEMENTS = ALL + "/announcements";
     private static final String WEBHOOK = ALL + "/{webhook_id}";
@@ -25,24 +28,28 @@ final class WebhooksEndpoints {
 
     static List<Endpoint<Webhooks>> all(Entropy entropy, Set<String> reserved) {
         return List.of(
-                put(
-                                1_001,
-                                WEBHOOK,
-                                OPERATE,
-                                "Creates a webhook and returns its signing secret, or"
-                                        + " updates its subscription")
-                        .submits(
-                                NewWebhook.class,
-                                Webhook.Shown.class,
-                                (wish, request) -> wish.command(entropy),
-                                Success.DONE,
-                                Success.CREATED),
+                CONDITIONS.guard(
+                        put(
+                                        1_001,
+                                        WEBHOOK,
+                                        OPERATE,
+                                        "Creates a webhook and returns its signing secret, or"
+                                                + " updates its subscription")
+                                .submits(
+                                        NewWebhook.class,
+                                        Webhook.Shown.class,
+                                        (wish, request) -> wish.command(entropy),
+                                        Success.DONE,
+                                        Success.CREATED)),
                 get(1_002, WEBHOOK, OPERATE, "Shows a webhook")
                         .asks(WebhooksQuestion.ShowWebhook.class, WebhooksQuestion.Entry.class),
                 get(1_003, ALL, OPERATE, "Lists all webhooks")
                         .asks(WebhooksQuestion.ListWebhooks.class, WebhooksQuestion.All.class),
-                delete(1_004, WEBHOOK, OPERATE, "Deletes a webhook")
-                        .submits(WebhooksCommand.RemoveWebhook.class, WebhooksEvent.Removed.class),
+                CONDITIONS.guard(
+                        delete(1_004, WEBHOOK, OPERATE, "Deletes a webhook")
+                                .submits(
+                                        WebhooksCommand.RemoveWebhook.class,
+                                        WebhooksEvent.Removed.class)),
                 get(1_005, DELIVERIES, READ, "Lists the latest deliveries of a webhook")
                         .asks(WebhooksQuestion.ListDeliveries.class, WebhooksQuestion.Newest.class),
                 post(1_006, DELIVERIES + "/{delivery_id}/resend", WRITE, "Resends a delivery")

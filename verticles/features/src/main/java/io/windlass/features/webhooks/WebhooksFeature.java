@@ -1,10 +1,12 @@
 package io.windlass.features.webhooks;
 
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.Priority;
@@ -62,7 +64,7 @@ public final class WebhooksFeature implements Feature<Webhooks> {
 
     @Override
     public List<MessageType<Command<Webhooks>>> commands() {
-        return MessageTypes.of(WebhooksCommand.class);
+        return WebhooksEndpoints.CONDITIONS.commands(MessageTypes.of(WebhooksCommand.class));
     }
 
     @Override
@@ -76,8 +78,8 @@ public final class WebhooksFeature implements Feature<Webhooks> {
     }
 
     @Override
-    public List<WebhooksRejection> rejections() {
-        return List.of(WebhooksRejection.values());
+    public List<Rejection> rejections() {
+        return Preconditions.withRefusal(WebhooksRejection.values());
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.windlass.features.webhooks;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
@@ -17,23 +19,27 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
         @Override
         public Finding<Webhooks> ask(Webhooks committed, Moment now) {
             return Finding.found(
-                    committed.webhooks.find(webhook).map(one -> Entry.of(one, committed)),
-                    WebhooksRejection.WEBHOOK_NOT_FOUND);
+                    Entry.find(webhook, committed), WebhooksRejection.WEBHOOK_NOT_FOUND);
         }
     }
 
-    /** Asks for all webhooks. */
-    record ListWebhooks(@Tenant int tenant) implements WebhooksQuestion {
+    /** Asks for a page of webhooks. Their numbers rise in the order of the book. */
+    record ListWebhooks(
+            @Tenant int tenant, @Pages.Limit int limit, @Pages.NumberCursor Optional<String> cursor)
+            implements WebhooksQuestion {
         @Override
         public Finding<Webhooks> ask(Webhooks committed, Moment now) {
-            return new Finding.Found<>(
-                    Answer.done(
-                            new All(
-                                    committed.book(tenant).webhookIds().stream()
-                                            .map(id -> new Webhook.Id(tenant, id))
-                                            .map(id -> committed.webhooks.find(id).orElseThrow())
-                                            .map(one -> Entry.of(one, committed))
-                                            .toList())));
+            long last = cursor.map(Long::parseLong).orElse(0L);
+            List<Webhook> rest =
+                    committed.book(tenant).webhookIds().stream()
+                            .map(id -> new Webhook.Id(tenant, id))
+                            .map(id -> committed.webhooks.find(id).orElseThrow())
+                            .filter(one -> one.number() > last)
+                            .toList();
+            List<Entry> page =
+                    rest.stream().limit(limit).map(one -> Entry.of(one, committed)).toList();
+            Optional<String> next = Pages.next(rest, limit, one -> Long.toString(one.number()));
+            return new Finding.Found<>(Answer.done(new All(page, next)));
         }
     }
 
@@ -43,6 +49,10 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
             Webhook.Wish wish,
             @Property("Whether it has answered 410; a PUT enables it again.") boolean disabled)
             implements RecordDocument {
+        static Optional<Document> find(Webhook.Id id, Webhooks state) {
+            return state.webhooks.find(id).map(one -> of(one, state));
+        }
+
         static Entry of(Webhook webhook, Webhooks state) {
             return new Entry(
                     webhook.id().webhookId(),
@@ -52,7 +62,9 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
     }
 
     /** The answer to {@link ListWebhooks}. */
-    record All(@Property("In the order in which they were added.") List<Entry> webhooks)
+    record All(
+            @Property("In the order in which they were added.") List<Entry> webhooks,
+            @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {}
 
     /** Asks for the newest deliveries of a webhook. */
@@ -64,23 +76,34 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
                             min = 1,
                             max = 1_000,
                             defaultValue = "100")
-                    int limit)
+                    int limit,
+            @Pages.NumberCursor Optional<String> cursor)
             implements WebhooksQuestion {
         @Override
         public Finding<Webhooks> ask(Webhooks committed, Moment now) {
-            Optional<Webhook> found = committed.webhooks.find(webhook);
+            long before = cursor.map(Long::parseLong).orElse(Long.MAX_VALUE);
             return Finding.found(
-                    found.map(
-                            one ->
-                                    new Newest(
-                                            committed.index.newest(one.number(), limit).stream()
-                                                    .map(Delivery::shown)
-                                                    .toList())),
+                    committed
+                            .webhooks
+                            .find(webhook)
+                            .map(
+                                    one ->
+                                            page(
+                                                    committed.index.newest(
+                                                            one.number(), before, limit + 1))),
                     WebhooksRejection.WEBHOOK_NOT_FOUND);
+        }
+
+        private Newest page(List<Delivery> found) {
+            return new Newest(
+                    found.stream().limit(limit).map(Delivery::shown).toList(),
+                    Pages.next(found, limit, one -> Long.toString(one.id().deliveryId())));
         }
     }
 
     /** The answer to {@link ListDeliveries}. */
-    record Newest(@Property("The newest first.") List<Delivery.Shown> deliveries)
+    record Newest(
+            @Property("The newest first.") List<Delivery.Shown> deliveries,
+            @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {}
 }

@@ -19,7 +19,11 @@ import org.junit.jupiter.api.Test;
 class PaymentContractTest {
     /** Among all endpoints, a payment is seldom paid before the tenant has left the sandbox. */
     private static final String SALES =
-            "(?!/v1/(psp|risk|audit|recon|disputes)|.*/(stuck|live|retry)).*";
+            "(?!/v1/(psp|risk|audit|recon|disputes)|.*/(stuck|live|retry|close|reopen)).*";
+
+    /** Among all endpoints, a payment or a payout is seldom repeated exactly. */
+    private static final String REPEATS =
+            "/v1/(payments|payouts|sellers/[^/]+|orders/.*)|/sandbox/.*/pay";
 
     /** Among all endpoints, a retry seldom names a payment that has every optional member. */
     private static final String RETRIES = "/v1/(payments(/[^/]+/retry)?|sellers/[^/]+)";
@@ -60,6 +64,9 @@ class PaymentContractTest {
                         feature, 3, 2_000, name -> name.matches(MET_ELSEWHERE));
         for (long seed = 1; seed <= 10 && missing.toString().contains("/retry"); seed++) {
             missing.removeAll(FeatureContract.answersMet(feature, RETRIES, seed, 2_000));
+        }
+        for (long seed = 1; seed <= 10 && missing.toString().contains("s DONE"); seed++) {
+            missing.removeAll(FeatureContract.answersMet(feature, REPEATS, seed, 2_000));
         }
         for (long seed = 1; seed <= 40 && !missing.isEmpty(); seed++) {
             missing.removeAll(FeatureContract.answersMet(feature, SALES, seed, 2_000));

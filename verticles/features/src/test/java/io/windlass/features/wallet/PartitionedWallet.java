@@ -216,6 +216,10 @@ public final class PartitionedWallet {
             }
             return answer;
         }
+        if (found.verb() instanceof Verb.Run<Wallets> run) {
+            return Plans.run(
+                    good(run.reader().read(request)).begin(partitions), group, this::submit);
+        }
         if (found.verb() instanceof Verb.Prepare<Wallets> prepare) {
             Verb.Preparation<Wallets> first = good(prepare.reader().read(request));
             Answer answer = group.ask(first.inquiry());

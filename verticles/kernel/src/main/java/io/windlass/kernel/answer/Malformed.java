@@ -25,4 +25,10 @@ public record Malformed(String code, String field, String detail) implements Ans
     public static String escaped(String name) {
         return name.replace("~", "~0").replace("/", "~1");
     }
+
+    /** This error of an item, within its list. An item names itself by the name of the list. */
+    public Malformed inItem(String list, int index) {
+        String member = field.equals(list) ? "" : "/" + field;
+        return new Malformed(code, list + "/" + index + member, detail);
+    }
 }

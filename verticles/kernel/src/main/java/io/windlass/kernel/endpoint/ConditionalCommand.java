@@ -42,7 +42,7 @@ record ConditionalCommand<S>(int type, String tags, Edit<S> edit) implements Com
                         && !(answered.answer() instanceof Answer.Accepted);
         return isRefused
                         || edit.edited(state)
-                                .filter(now -> Preconditions.names(tags, Preconditions.tag(now)))
+                                .filter(now -> Preconditions.hold(tags, now))
                                 .isPresent()
                 ? outcome
                 : Outcome.refused(Preconditions.Refusal.PRECONDITION_FAILED);

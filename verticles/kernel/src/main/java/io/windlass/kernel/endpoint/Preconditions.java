@@ -10,11 +10,13 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.field.Result;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.MessageType;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +57,12 @@ public record Preconditions(String feature, int number) {
 
     /** The strong entity tag of a document, with its quotes. */
     public static String tag(Document document) {
-        Id128 hash = Hashes.sha256Of128(JsonText.of(document).getBytes(StandardCharsets.UTF_8));
+        return tag(JsonText.of(document).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The strong entity tag of a body, with its quotes. */
+    public static String tag(byte[] body) {
+        Id128 hash = Hashes.sha256Of128(body);
         HexFormat hex = HexFormat.of();
         return '"' + hex.toHexDigits(hash.high()) + hex.toHexDigits(hash.low()) + '"';
     }
@@ -67,15 +74,69 @@ public record Preconditions(String feature, int number) {
                 .anyMatch(named -> named.equals(tag) || named.equals("*"));
     }
 
-    /** Whether the answers of {@code endpoint} are documents that one of {@code all} guards. */
+    /**
+     * Whether the answers of {@code endpoint} are documents that one of {@code all} guards. The
+     * answer to a PUT counts if it has the members of the answer to a GET.
+     */
     public static boolean isTagged(Endpoint<?> endpoint, List<? extends Endpoint<?>> all) {
-        return (endpoint.method() == Endpoint.Method.GET
-                        || endpoint.method() == Endpoint.Method.PUT)
-                && all.stream()
-                        .anyMatch(
-                                one ->
-                                        one.path().equals(endpoint.path())
-                                                && one.fields().contains(IF_MATCH));
+        if (endpoint.method() == Endpoint.Method.PUT) {
+            return all.stream()
+                    .anyMatch(
+                            one ->
+                                    one.method() == Endpoint.Method.GET
+                                            && one.path().equals(endpoint.path())
+                                            && members(one).equals(members(endpoint))
+                                            && isTagged(one, all));
+        }
+        return endpoint.method() == Endpoint.Method.GET
+                && all.stream().anyMatch(one -> guards(one, endpoint.path()));
+    }
+
+    /** A POST such as {@code /v1/accounts/{account_id}/limit} edits the document above it. */
+    private static boolean guards(Endpoint<?> write, String document) {
+        String path = write.path();
+        boolean isAction = write.method() == Endpoint.Method.POST && !path.endsWith("}");
+        return write.fields().contains(IF_MATCH)
+                && document.equals(isAction ? path.substring(0, path.lastIndexOf('/')) : path);
+    }
+
+    private static List<String> members(Endpoint<?> endpoint) {
+        return endpoint.verb() instanceof Verb.Single<?> single
+                ? single.result().members().stream().map(Result.Member::name).toList()
+                : List.of();
+    }
+
+    /** Whether {@code tags} name the tag of a document. */
+    public static boolean hold(String tags, Document document) {
+        return names(tags, tag(document));
+    }
+
+    /** The fields of an endpoint whose plan or command obeys {@link #IF_MATCH} by itself. */
+    public static List<Field<?>> withIfMatch(List<Field<?>> fields) {
+        return Stream.concat(fields.stream(), Stream.of(IF_MATCH)).toList();
+    }
+
+    /** A copy of an endpoint whose plan obeys {@link #IF_MATCH} by itself. */
+    public static <S> Endpoint<S> withIfMatch(Endpoint<S> endpoint) {
+        return withIfMatch(endpoint, endpoint.verb());
+    }
+
+    private static <S> Endpoint<S> withIfMatch(Endpoint<S> endpoint, Verb<S> verb) {
+        return new Endpoint<>(
+                endpoint.number(),
+                endpoint.method(),
+                endpoint.path(),
+                endpoint.access(),
+                endpoint.summary(),
+                withIfMatch(endpoint.fields()),
+                endpoint.id(),
+                verb,
+                endpoint.bodyBytes());
+    }
+
+    /** The rejections of a feature with conditional writes. */
+    public static List<Rejection> withRefusal(Rejection... own) {
+        return Stream.concat(Stream.of(own), Stream.of(Refusal.values())).toList();
     }
 
     /** The type of the commands that carry a precondition and one of {@code commands}. */
@@ -86,6 +147,18 @@ public record Preconditions(String feature, int number) {
                 FORMAT,
                 "Conditional " + feature,
                 source -> ConditionalCommand.read(number, commands, source));
+    }
+
+    /**
+     * The commands of a feature: {@code own}, and the type that carries one with a precondition.
+     */
+    public <S> List<MessageType<Command<S>>> commands(List<MessageType<Command<S>>> own) {
+        return Stream.concat(own.stream(), Stream.of(command(own))).toList();
+    }
+
+    /** An edit of a plan, with the tags of {@link #IF_MATCH} if its request has any. */
+    public <S> Command<S> guard(Edit<S> edit, Optional<String> tags) {
+        return tags.map(some -> guard(edit, some)).orElse(edit);
     }
 
     /** A copy of an endpoint that obeys {@link #IF_MATCH}. It must submit an {@link Edit}. */
@@ -101,16 +174,8 @@ public record Preconditions(String feature, int number) {
                                                         request.find(IF_MATCH)
                                                                 .map(tags -> guard(intent, tags))
                                                                 .orElse(intent)));
-        return new Endpoint<>(
-                endpoint.number(),
-                endpoint.method(),
-                endpoint.path(),
-                endpoint.access(),
-                endpoint.summary(),
-                Stream.concat(endpoint.fields().stream(), Stream.of(IF_MATCH)).toList(),
-                endpoint.id(),
-                new Verb.Submit<>(submit.result(), submit.successes(), reader),
-                endpoint.bodyBytes());
+        return withIfMatch(
+                endpoint, new Verb.Submit<>(submit.result(), submit.successes(), reader));
     }
 
     private <S> Verb.Intent<S> guard(Verb.Intent<S> intent, String tags) {

@@ -1,7 +1,6 @@
 package io.windlass.kernel.field;
 
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.answer.Malformed;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,7 +124,7 @@ public final class FieldTypes {
     }
 
     /** Accepts 120.0 as 120, as JSON Schema does; languages without integers write it that way. */
-    private static Object wholeNumber(Object raw) {
+    static Object wholeNumber(Object raw) {
         if (!(raw instanceof BigDecimal number)) {
             return raw;
         }
@@ -238,17 +237,11 @@ public final class FieldTypes {
             for (Object one : list) {
                 Read<T> read = reader.read(name, one);
                 if (read instanceof Read.Bad<T> bad) {
-                    return new Read.Bad<>(ofItem(name, values.size(), bad.why()));
+                    return new Read.Bad<>(bad.why().inItem(name, values.size()));
                 }
                 values.add(((Read.Good<T>) read).value());
             }
             return Read.good(values);
-        }
-
-        /** An item names its own error by the list's name, and that of a member by the member's. */
-        private static Malformed ofItem(String name, int index, Malformed why) {
-            String member = why.field().equals(name) ? "" : "/" + why.field();
-            return new Malformed(why.code(), name + "/" + index + member, why.detail());
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.windlass.kernel.field;
 
 import java.math.BigDecimal;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Converts numbers and booleans in a path or query, where every value is a string. */
@@ -27,5 +28,12 @@ public final class PlainText {
             return new BigDecimal(words.replace(' ', '+'));
         }
         return words.equals("true") || words.equals("false") ? Boolean.valueOf(words) : text;
+    }
+
+    /** The whole number of a text or a JSON value, in any notation: {@code 120}, {@code 1.2E2}. */
+    public static Optional<Long> whole(Object text) {
+        return FieldTypes.wholeNumber(raw(text)) instanceof Long number
+                ? Optional.of(number)
+                : Optional.empty();
     }
 }

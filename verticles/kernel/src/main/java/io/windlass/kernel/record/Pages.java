@@ -27,6 +27,16 @@ public final class Pages {
     @Property(value = "The next_cursor of the previous page.", example = "a")
     public @interface Cursor {}
 
+    /** The start of a page of items that have numbers. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    @Property(
+            value = "The next_cursor of the previous page.",
+            example = "17",
+            max = 18,
+            pattern = "^[0-9]{1,18}$")
+    public @interface NumberCursor {}
+
     /** The start of the next page. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.RECORD_COMPONENT)

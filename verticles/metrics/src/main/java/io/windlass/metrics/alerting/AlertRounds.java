@@ -73,7 +73,7 @@ public final class AlertRounds {
         this.deliveries = new Deliveries(vertx, entries, courier);
     }
 
-    Entries entries() {
+    public Entries entries() {
         return entries;
     }
 

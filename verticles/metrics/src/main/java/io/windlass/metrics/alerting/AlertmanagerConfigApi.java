@@ -36,7 +36,7 @@ public final class AlertmanagerConfigApi {
             throw AlertingException.invalid(malformed.getMessage());
         }
         if (!query.all("dry_run").contains("true")) {
-            entries.changeInFormat3(query.tenant(), changes);
+            entries.edit(query.tenant(), query.version(), changes, true);
         }
         return AlertResponse.ok(summary(config));
     }
@@ -112,7 +112,8 @@ public final class AlertmanagerConfigApi {
         if (masked(entries.load(query.tenant())).isEmpty()) {
             throw missing();
         }
-        entries.changeInFormat3(query.tenant(), ConfigFiles.changes(AlertmanagerConfig.FILE, ""));
+        var changes = ConfigFiles.changes(AlertmanagerConfig.FILE, "");
+        entries.edit(query.tenant(), query.version(), changes, true);
         return AlertResponse.ok(Map.of("removed", true));
     }
 

@@ -111,9 +111,32 @@ public final class Entries {
         return isFormat3;
     }
 
-    /** Changes entries, all or none. Refused while a node of format 2 could meet them. */
-    void changeInFormat3(int tenant, List<Change> changes) {
-        log.await(submission(tenant, Optional.empty(), changes, true));
+    /** The entries have changed since the version on which a write is based. */
+    public static final class Outdated extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private Outdated() {
+            super("the entries have changed", null, false, false);
+        }
+    }
+
+    /** The newest version of a tenant's entries. */
+    public long version(int tenant) {
+        return load(tenant).version();
+    }
+
+    /**
+     * Changes definitions for a client, all or none.
+     *
+     * @param isNewer whether a node of format 2 could not read them
+     * @throws Outdated if {@code version} is not the newest
+     */
+    void edit(int tenant, Optional<Long> version, List<Change> changes, boolean isNewer) {
+        boolean needsFormat3 =
+                isNewer || changes.stream().anyMatch(change -> change.kind().needsFormat3());
+        if (log.await(submission(tenant, version, changes, needsFormat3)).isEmpty()) {
+            throw new Outdated();
+        }
     }
 
     /** Changes an entry whatever the version is. */

@@ -8,11 +8,12 @@ import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
-import java.util.ArrayList;
+import io.windlass.metrics.config.NamedPage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -63,11 +64,8 @@ public final class PartsApi {
         String text = Json.write(part);
         checkSize(text);
         Change change = new Change(kind, query.name(), text);
-        if (part instanceof AlertRoute route && route.resolveAtOnce() != null) {
-            entries.changeInFormat3(query.tenant(), List.of(change));
-        } else {
-            entries.change(query.tenant(), change);
-        }
+        boolean isNewer = part instanceof AlertRoute route && route.resolveAtOnce() != null;
+        entries.edit(query.tenant(), query.version(), List.of(change), isNewer);
         return shown(query.name(), text);
     }
 
@@ -129,9 +127,9 @@ public final class PartsApi {
     }
 
     private AlertResponse all(AlertRequest query, Kind kind, String member) {
-        List<JsonNode> parts = new ArrayList<>();
-        of(query, kind).forEach((name, text) -> parts.add(withName(name, text)));
-        return AlertResponse.ok(Map.of(member, parts));
+        Map<String, String> texts = of(query, kind);
+        return AlertResponse.ok(
+                query.page(texts.keySet()).body(member, name -> withName(name, texts.get(name))));
     }
 
     public AlertResponse removeReceiver(AlertRequest query) {
@@ -160,7 +158,11 @@ public final class PartsApi {
         if (!of(query, kind).containsKey(query.name())) {
             throw AlertingException.unknown("there is no " + kind.word() + " " + query.name());
         }
-        entries.change(query.tenant(), new Change(kind, query.name(), ""));
+        entries.edit(
+                query.tenant(),
+                query.version(),
+                List.of(new Change(kind, query.name(), "")),
+                false);
         return AlertResponse.ok(Map.of("name", query.name(), "removed", true));
     }
 
@@ -179,24 +181,37 @@ public final class PartsApi {
     }
 
     private void submit(AlertRequest query, List<List<Change>> commands) {
-        commands.forEach(changes -> entries.change(query.tenant(), Optional.empty(), changes));
+        Optional<Long> version = query.version();
+        for (List<Change> changes : commands) {
+            entries.edit(query.tenant(), version, changes, false);
+            version = Optional.empty();
+        }
     }
 
     /** Shows the groups under a name, as they were put. */
     public AlertResponse rules(AlertRequest query) {
-        List<JsonNode> groups = new ArrayList<>();
-        StoredRules.groups(of(query, Kind.RULES))
-                .forEach(
-                        (key, text) -> {
-                            if (query.name().isEmpty()
-                                    || AlertState.file(key).equals(query.name())) {
-                                groups.add(Json.tree(text));
-                            }
-                        });
-        if (groups.isEmpty() && !query.name().isEmpty()) {
+        List<JsonNode> groups =
+                groups(StoredRules.groups(of(query, Kind.RULES)), Set.of(query.name()));
+        if (groups.isEmpty()) {
             throw AlertingException.unknown("there are no rules with this name");
         }
         return AlertResponse.ok(Map.of("groups", groups));
+    }
+
+    /** Lists a page of rule files: their groups, and their names. */
+    public AlertResponse ruleFiles(AlertRequest query) {
+        Map<String, String> texts = StoredRules.groups(of(query, Kind.RULES));
+        NamedPage page = query.page(texts.keySet().stream().map(AlertState::file).toList());
+        Map<String, Object> body = page.body("groups", groups(texts, Set.copyOf(page.names())));
+        body.put("files", page.names());
+        return AlertResponse.ok(body);
+    }
+
+    private static List<JsonNode> groups(Map<String, String> texts, Set<String> files) {
+        return texts.entrySet().stream()
+                .filter(one -> files.contains(AlertState.file(one.getKey())))
+                .map(one -> Json.tree(one.getValue()))
+                .toList();
     }
 
     public AlertResponse removeRules(AlertRequest query) {

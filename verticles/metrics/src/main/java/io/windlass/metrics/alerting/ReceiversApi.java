@@ -59,11 +59,7 @@ public final class ReceiversApi {
                     "the alertmanager.yml has a receiver of this name: choose another one");
         }
         Change change = new Change(Kind.RECEIVER, query.name(), text);
-        if (Receivers.hasConfigs(body)) {
-            entries.changeInFormat3(query.tenant(), List.of(change));
-        } else {
-            entries.change(query.tenant(), change);
-        }
+        entries.edit(query.tenant(), query.version(), List.of(change), Receivers.hasConfigs(body));
         ObjectNode shown = shown(query.name(), text);
         warnings.forEach(warning -> shown.withArray("warnings").add(warning));
         return AlertResponse.ok(shown);
@@ -102,9 +98,9 @@ public final class ReceiversApi {
     }
 
     public AlertResponse list(AlertRequest query) {
-        List<JsonNode> all = new ArrayList<>();
-        of(query, Kind.RECEIVER).forEach((name, text) -> all.add(shown(name, text)));
-        return AlertResponse.ok(Map.of("receivers", all));
+        Map<String, String> texts = of(query, Kind.RECEIVER);
+        return AlertResponse.ok(
+                query.page(texts.keySet()).body("receivers", name -> shown(name, texts.get(name))));
     }
 
     /** Sends a test message to each address of a receiver, and reports the results. */
@@ -187,7 +183,8 @@ public final class ReceiversApi {
             throw AlertingException.invalid(
                     "there are " + TEMPLATE_FILES_MAX + " template files: delete one first");
         }
-        entries.change(query.tenant(), new Change(Kind.TEMPLATE, query.name(), stored));
+        Change change = new Change(Kind.TEMPLATE, query.name(), stored);
+        entries.edit(query.tenant(), query.version(), List.of(change), false);
         return AlertResponse.ok(new TemplateFile(query.name(), query.body()));
     }
 
@@ -206,9 +203,10 @@ public final class ReceiversApi {
     record TemplateFile(String name, String text) {}
 
     public AlertResponse templates(AlertRequest query) {
-        List<TemplateFile> all = new ArrayList<>();
-        templateFiles(query).forEach((name, text) -> all.add(new TemplateFile(name, text)));
-        return AlertResponse.ok(Map.of("templates", all));
+        Map<String, String> texts = templateFiles(query);
+        return AlertResponse.ok(
+                query.page(texts.keySet())
+                        .body("templates", name -> new TemplateFile(name, texts.get(name))));
     }
 
     public AlertResponse template(AlertRequest query) {

@@ -9,6 +9,7 @@ import io.windlass.metrics.config.Globals;
 import io.windlass.metrics.promql.QueryException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -51,10 +52,11 @@ public final class ScrapeNotes {
     /**
      * Notes a job.
      *
+     * @param version as for {@link Entries#edit}
      * @param isShort whether a node of format 2 can read it
      * @throws AlertingException if it is too long, or there are too many
      */
-    public void put(int tenant, String name, String text, boolean isShort) {
+    public void put(int tenant, Optional<Long> version, String name, String text, boolean isShort) {
         if (text.length() > Entry.TEXT_CHARS_MAX) {
             throw AlertingException.invalid(
                     "the scrape job has more than "
@@ -64,15 +66,19 @@ public final class ScrapeNotes {
         }
         Change plain = new Change(Kind.SCRAPE, name, isShort ? text : "");
         if (isShort && !entries.load(tenant).of(Kind.SCRAPE_CONFIG).containsKey(name)) {
-            entries.change(tenant, plain);
+            entries.edit(tenant, version, List.of(plain), false);
         } else {
             Change full = new Change(Kind.SCRAPE_CONFIG, name, isShort ? "" : text);
-            entries.changeInFormat3(tenant, List.of(plain, full));
+            entries.edit(tenant, version, List.of(plain, full), true);
         }
     }
 
-    public void remove(int tenant, String name) {
-        put(tenant, name, "", true);
+    public Entries entries() {
+        return entries;
+    }
+
+    public void remove(int tenant, Optional<Long> version, String name) {
+        put(tenant, version, name, "", true);
     }
 
     /**
@@ -81,10 +87,10 @@ public final class ScrapeNotes {
      * @param isDryRun whether only its length is checked
      * @throws AlertingException if it is too long
      */
-    public void putFile(int tenant, String text, boolean isDryRun) {
+    public void putFile(int tenant, Optional<Long> version, String text, boolean isDryRun) {
         List<Change> changes = ConfigFiles.changes(CONFIG, text);
         if (!isDryRun) {
-            entries.changeInFormat3(tenant, changes);
+            entries.edit(tenant, version, changes, true);
         }
     }
 }

@@ -33,7 +33,8 @@ record AlertCall(Function<AlertRequest, AlertResponse> call, boolean isForeign)
                         asked.path().isEmpty() ? "" : asked.path().get(0),
                         asked.parameters()::all,
                         new String(asked.body(), StandardCharsets.UTF_8)
-                                .replaceFirst("^\uFEFF", ""));
+                                .replaceFirst("^\uFEFF", ""),
+                        asked.version());
         try {
             AlertResponse reply = call.apply(query);
             return new ApiAnswer(reply.status(), MediaTypes.JSON, Buffer.buffer(reply.json()));

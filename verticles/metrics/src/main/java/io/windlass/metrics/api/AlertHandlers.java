@@ -8,17 +8,24 @@ import io.windlass.metrics.alerting.AlertRequest;
 import io.windlass.metrics.alerting.AlertResponse;
 import io.windlass.metrics.alerting.AlertRounds;
 import io.windlass.metrics.alerting.AlertmanagerConfigApi;
+import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alerting.PartsApi;
 import io.windlass.metrics.alerting.ReceiversApi;
 import io.windlass.metrics.alerting.RulesApi;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** The addresses of alerts: those of Windlass, of Prometheus and of Alertmanager. */
 public final class AlertHandlers {
     /** The leader answers this path, since only it knows the health of the rules. */
     private static final String RULES = "/api/v1/rules";
+
+    /** The paths of the documents that people edit. */
+    private static final Pattern DEFINITION = Pattern.compile("/v1/(.*\\{name}|.*-config)");
 
     private static final int BODY_BYTES = 1 << 20;
 
@@ -29,12 +36,18 @@ public final class AlertHandlers {
 
     private final ApiHandler.Shared shared;
     private final ApiForwarder forwarder;
+    private final Entries entries;
+
+    /** The GET of each definition, by path; it is added before its PUT and DELETE. */
+    private final Map<String, ApiHandler.Call> readers = new HashMap<>();
+
     private final List<DescribedHandler> all = new ArrayList<>();
 
     public AlertHandlers(
             ApiHandler.Shared shared, AlertRounds rounds, ApiForwarder forwarder, String version) {
         this.forwarder = forwarder;
         this.shared = shared;
+        this.entries = rounds.entries();
         RulesApi rules = new RulesApi(rounds);
         PartsApi parts = new PartsApi(rounds);
         own(parts, rules);
@@ -61,7 +74,10 @@ public final class AlertHandlers {
 
     private void own(PartsApi parts, RulesApi rules) {
         String file = "/v1/alert-rules/{name}";
-        add("GET /v1/alert-rules", "Lists the rules", Scope.READ, parts::rules);
+        add(
+                path("GET /v1/alert-rules", "Lists the rules").may("limit", "cursor"),
+                Scope.READ,
+                parts::ruleFiles);
         add("GET " + file, "Reads a rule file", Scope.READ, parts::rules);
         add("PUT " + file, "Creates or replaces a rule file", Scope.OPERATE, parts::putRules);
         add("DELETE " + file, "Deletes a rule file", Scope.OPERATE, parts::removeRules);
@@ -71,12 +87,18 @@ public final class AlertHandlers {
                 Scope.READ,
                 rules::backtest);
         String route = "/v1/routes/{name}";
-        add("GET /v1/routes", "Lists the routes", Scope.READ, parts::routes);
+        add(
+                path("GET /v1/routes", "Lists the routes").may("limit", "cursor"),
+                Scope.READ,
+                parts::routes);
         add("GET " + route, "Reads a route", Scope.READ, parts::route);
         add("PUT " + route, "Creates or replaces a route", Scope.OPERATE, parts::putRoute);
         add("DELETE " + route, "Deletes a route", Scope.OPERATE, parts::removeRoute);
         String inhibition = "/v1/inhibitions/{name}";
-        add("GET /v1/inhibitions", "Lists the inhibition rules", Scope.READ, parts::inhibitions);
+        add(
+                path("GET /v1/inhibitions", "Lists the inhibition rules").may("limit", "cursor"),
+                Scope.READ,
+                parts::inhibitions);
         add("GET " + inhibition, "Reads an inhibition rule", Scope.READ, parts::inhibition);
         add(
                 "PUT " + inhibition,
@@ -92,7 +114,10 @@ public final class AlertHandlers {
 
     private void receivers(ReceiversApi receivers, PartsApi parts) {
         String receiver = "/v1/receivers/{name}";
-        add("GET /v1/receivers", "Lists the receivers", Scope.OPERATE, receivers::list);
+        add(
+                path("GET /v1/receivers", "Lists the receivers").may("limit", "cursor"),
+                Scope.OPERATE,
+                receivers::list);
         add("GET " + receiver, "Reads a receiver", Scope.OPERATE, receivers::get);
         add("PUT " + receiver, "Creates or replaces a receiver", Scope.OPERATE, receivers::put);
         add("DELETE " + receiver, "Deletes a receiver", Scope.OPERATE, parts::removeReceiver);
@@ -103,8 +128,8 @@ public final class AlertHandlers {
                 receivers::test);
         String file = "/v1/alert-templates/{name}";
         add(
-                "GET /v1/alert-templates",
-                "Lists the template files of notifications",
+                path("GET /v1/alert-templates", "Lists the template files of notifications")
+                        .may("limit", "cursor"),
                 Scope.OPERATE,
                 receivers::templates);
         add("GET " + file, "Reads a template file", Scope.OPERATE, receivers::template);
@@ -190,8 +215,14 @@ public final class AlertHandlers {
                         : here;
         ApiHandler.Call led = path.path().equals(RULES) ? forwarder.byLeader(RULES, own) : own;
         int bytes = path.path().equals("/api/v2/alerts") ? ALERTS_BYTES : BODY_BYTES;
-        all.add(
-                new ApiHandler(shared, scope, hasBody ? bytes : 0, led)
-                        .at(hasBody ? path.takes(DescribedPath.JSON) : path));
+        ApiHandler handler = new ApiHandler(shared, scope, hasBody ? bytes : 0, led);
+        if (DEFINITION.matcher(path.path()).matches()) {
+            readers.putIfAbsent(path.path(), here);
+            handler =
+                    path.method().equals("GET")
+                            ? handler.tagged()
+                            : handler.guardedBy(entries, readers.get(path.path()));
+        }
+        all.add(handler.at(hasBody ? path.takes(DescribedPath.JSON) : path));
     }
 }

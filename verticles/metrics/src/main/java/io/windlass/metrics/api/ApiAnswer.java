@@ -9,6 +9,7 @@ import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.request.Problem;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.metrics.promql.SampleBudget;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,10 @@ record ApiAnswer(int status, CharSequence type, List<Buffer> pieces, Runnable on
         Buffer body = Buffer.buffer(length());
         pieces.forEach(body::appendBuffer);
         return body;
+    }
+
+    String tag() {
+        return Preconditions.tag(body().getBytes());
     }
 
     int length() {

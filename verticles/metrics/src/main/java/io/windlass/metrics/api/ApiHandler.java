@@ -15,6 +15,7 @@ import io.windlass.edge.request.Problem;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.metrics.alerting.Entries;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -26,11 +27,14 @@ import java.util.Optional;
  *
  * @param scope what a key has to be allowed to do
  * @param bodyBytes how large a body may be
+ * @param isTagged whether a GET has an {@code ETag}, or a write obeys {@code If-Match}
  */
-public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Call call)
+public record ApiHandler(
+        Shared shared, Endpoint.Scope scope, int bodyBytes, Call call, boolean isTagged)
         implements HttpHandler {
     private static final Optional<String> METER = Optional.of("metrics");
 
+    private static final int OK = 200;
     private static final String FORM = "application/x-www-form-urlencoded";
 
     /**
@@ -46,9 +50,26 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
         ApiAnswer answer(ApiRequest asked) throws IOException;
     }
 
+    ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Call call) {
+        this(shared, scope, bodyBytes, call, false);
+    }
+
+    /** This handler of a GET, with an {@code ETag}. */
+    ApiHandler tagged() {
+        return new ApiHandler(shared, scope, bodyBytes, call, true);
+    }
+
+    /** This handler of a write, which obeys the tag of what {@code read} answers. */
+    ApiHandler guardedBy(Entries entries, Call read) {
+        Call guarded = MetricsHandlers.own(new EditedDocument(entries, read, call));
+        return new ApiHandler(shared, scope, bodyBytes, guarded, true);
+    }
+
     /** This handler at {@code path}, with its grant in the description. */
     DescribedHandler at(DescribedPath path) {
-        return new DescribedHandler(path.granted(permission().grant()), this);
+        DescribedPath granted = path.granted(permission().grant());
+        return new DescribedHandler(
+                isTagged && !path.method().equals("GET") ? granted.conditional() : granted, this);
     }
 
     private Permission permission() {
@@ -94,12 +115,14 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
         String form = isForm ? new String(bytes, StandardCharsets.UTF_8) : "";
         String query = request.query() == null ? "" : request.query();
         String encoding = request.getHeader(HttpHeaders.CONTENT_ENCODING);
+        String tags = String.join(",", request.headers().getAll(HttpHeaders.IF_MATCH));
         shared.workers()
                 .run(
                         () -> {
                             Parameters parameters =
                                     new Parameters(query, form)
                                             .withHeader(Parameters.TYPE, type == null ? "" : type)
+                                            .withHeader(Parameters.IF_MATCH, tags)
                                             .withHeader(
                                                     Parameters.ENCODING,
                                                     encoding == null ? "" : encoding);
@@ -113,10 +136,14 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
     }
 
     private void send(HttpServerRequest request, Caller caller, ApiAnswer answer) {
-        Runnable send = () -> answer.writeTo(request);
         boolean isChange =
                 !request.method().equals(HttpMethod.GET)
                         && !request.method().equals(HttpMethod.HEAD);
+        if (isTagged && answer.status() == OK && !isChange && !request.response().ended()) {
+            request.response().putHeader(HttpHeaders.ETAG, answer.tag());
+        }
+        Runnable send = () -> answer.writeTo(request);
+
         if (isChange && scope == Endpoint.Scope.OPERATE) {
             caller.record(HttpGate.action(request), answer.status(), send);
         } else {

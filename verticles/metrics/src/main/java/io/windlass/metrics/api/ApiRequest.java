@@ -1,6 +1,7 @@
 package io.windlass.metrics.api;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A request that has been read.
@@ -9,5 +10,11 @@ import java.util.List;
  * @param path the values of its path
  * @param parameters of the address and of a form
  * @param body of another type than a form
+ * @param version that of the tenant's entries on which a conditional write is based
  */
-record ApiRequest(int tenant, List<String> path, Parameters parameters, byte[] body) {}
+record ApiRequest(
+        int tenant, List<String> path, Parameters parameters, byte[] body, Optional<Long> version) {
+    ApiRequest(int tenant, List<String> path, Parameters parameters, byte[] body) {
+        this(tenant, path, parameters, body, Optional.empty());
+    }
+}

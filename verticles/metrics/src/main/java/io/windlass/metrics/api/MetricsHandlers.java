@@ -7,6 +7,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.promql.QueryException;
@@ -26,6 +27,7 @@ public final class MetricsHandlers {
     private final ApiHandler.Shared writes;
     private final ApiHandler.Shared shared;
     private final ApiForwarder forwarder;
+    private final Entries entries;
     private final List<DescribedHandler> all = new ArrayList<>();
 
     /**
@@ -55,6 +57,7 @@ public final class MetricsHandlers {
             Parts parts) {
         this.writes = writes;
         this.forwarder = parts.forwarder();
+        this.entries = parts.scrape().entries();
         this.questions = questions;
         this.shared = shared;
         ask(parts.query());
@@ -181,27 +184,37 @@ public final class MetricsHandlers {
 
     private void scrape(ScrapeApi scrape) {
         String one = "/v1/scrapes/{name}";
-        get(path("GET /v1/scrapes", "Lists the scrape jobs"), own(scrape::all));
-        get(path("GET " + one, "Reads a scrape job"), own(scrape::get));
-        operate(
-                path("PUT " + one, "Creates or replaces a scrape job").takes(DescribedPath.JSON),
-                own(scrape::put));
-        operate(
-                path("DELETE " + one, "Deletes a scrape job").answers(DONE, ""),
-                own(scrape::delete));
-        String file = "/v1/prometheus-config";
         get(
-                path("GET " + file, "Reads the prometheus.yml, without its secrets"),
-                own(scrape::getFile));
-        operate(
+                path("GET /v1/scrapes", "Lists the scrape jobs").may("limit", "cursor"),
+                own(scrape::all));
+        ApiHandler job = new ApiHandler(shared, Scope.READ, 0, own(scrape::get)).tagged();
+        add(path("GET " + one, "Reads a scrape job"), job);
+        edit(
+                path("PUT " + one, "Creates or replaces a scrape job").takes(DescribedPath.JSON),
+                job,
+                scrape::put);
+        edit(path("DELETE " + one, "Deletes a scrape job").answers(DONE, ""), job, scrape::delete);
+        String file = "/v1/prometheus-config";
+        ApiHandler config = new ApiHandler(shared, Scope.READ, 0, own(scrape::getFile)).tagged();
+        add(path("GET " + file, "Reads the prometheus.yml, without its secrets"), config);
+        edit(
                 path("PUT " + file, "Uploads a prometheus.yml, which replaces the last one")
                         .may("dry_run", "skip_unsupported")
                         .takes("application/yaml"),
-                own(scrape::putFile));
-        operate(
+                config,
+                scrape::putFile);
+        edit(
                 path("DELETE " + file, "Deletes the prometheus.yml and its scrape jobs")
                         .answers(DONE, ""),
-                own(scrape::deleteFile));
+                config,
+                scrape::deleteFile);
+    }
+
+    private void edit(DescribedPath path, ApiHandler reader, ApiHandler.Call call) {
+        add(
+                path,
+                new ApiHandler(shared, Scope.OPERATE, FORM_BYTES, call)
+                        .guardedBy(entries, reader.call()));
     }
 
     private static DescribedPath path(String endpoint, String summary) {

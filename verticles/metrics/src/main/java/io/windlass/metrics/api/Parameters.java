@@ -1,6 +1,7 @@
 package io.windlass.metrics.api;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.windlass.kernel.field.PlainText;
 import io.windlass.metrics.promql.Durations;
 import io.windlass.metrics.promql.QueryException;
 import java.net.URLEncoder;
@@ -18,6 +19,7 @@ import java.util.StringJoiner;
 /** The parameters of a request, from its address and from a form in its body. */
 final class Parameters {
     static final String TYPE = "Content-Type";
+    static final String IF_MATCH = "If-Match";
     static final String ENCODING = "Content-Encoding";
 
     private static final String HEADER = "header:";
@@ -116,16 +118,21 @@ final class Parameters {
 
     /** A number from 1 on; empty if there is none, or 0, which stands for no limit. */
     Optional<Integer> limit(String name) {
-        try {
-            return first(name).map(Integer::valueOf).filter(limit -> limit > 0);
-        } catch (NumberFormatException malformed) {
-            throw invalid(name, "it has to be a whole number");
-        }
+        return first(name)
+                .map(
+                        text ->
+                                PlainText.whole(text)
+                                        .filter(limit -> limit == limit.intValue())
+                                        .orElseThrow(
+                                                () -> invalid(name, "it has to be a whole number")))
+                .map(Long::intValue)
+                .filter(limit -> limit > 0);
     }
 
+    /** The plus of an exponent arrives as a space, unless the client has escaped it. */
     private static Optional<Long> seconds(String text) {
         try {
-            double seconds = Double.parseDouble(text);
+            double seconds = Double.parseDouble(text.replaceFirst("(?<=[0-9][eE]) ", "+"));
             return Math.abs(seconds) < SECONDS_MAX
                     ? Optional.of(Math.round(seconds * MILLIS))
                     : Optional.empty();

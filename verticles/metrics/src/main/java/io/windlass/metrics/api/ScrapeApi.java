@@ -10,7 +10,9 @@ import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
+import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alerting.ScrapeNotes;
+import io.windlass.metrics.config.NamedPage;
 import io.windlass.metrics.config.Secrets;
 import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.promql.Matchers;
@@ -47,6 +49,10 @@ public final class ScrapeApi {
         this.nodes = nodes;
     }
 
+    Entries entries() {
+        return notes.entries();
+    }
+
     TargetsApi targets() {
         return new TargetsApi(scrapes);
     }
@@ -67,7 +73,12 @@ public final class ScrapeApi {
         }
         ScrapeJob.checkTargets(List.of(job));
         refuseUploaded(notes.all(asked.tenant()), name);
-        notes.put(asked.tenant(), name, job.config().node().toString(), job.isShort());
+        notes.put(
+                asked.tenant(),
+                asked.version(),
+                name,
+                job.config().node().toString(),
+                job.isShort());
         follow(asked.tenant());
         return json(single(job));
     }
@@ -103,9 +114,8 @@ public final class ScrapeApi {
                         jobs.put(name, single(name, text));
                     }
                 });
-        ObjectNode all = JSON.createObjectNode();
-        all.putArray("scrapes").addAll(jobs.values());
-        return json(all);
+        NamedPage page = NamedPage.of(jobs.keySet(), asked.parameters()::all);
+        return json(JSON.valueToTree(page.body("scrapes", jobs::get)));
     }
 
     ApiAnswer delete(ApiRequest asked) {
@@ -115,7 +125,7 @@ public final class ScrapeApi {
         if (name.equals(ScrapeNotes.FILE) || !texts.containsKey(name)) {
             return absent("scrape job " + name);
         }
-        notes.remove(asked.tenant(), name);
+        notes.remove(asked.tenant(), asked.version(), name);
         follow(asked.tenant());
         return ApiAnswer.DONE;
     }
@@ -140,7 +150,11 @@ public final class ScrapeApi {
                                 "a single job has it: DELETE /v1/scrapes/" + job.name());
             }
         }
-        notes.putFile(asked.tenant(), config.file().node().toString(), isSet(asked, "dry_run"));
+        notes.putFile(
+                asked.tenant(),
+                asked.version(),
+                config.file().node().toString(),
+                isSet(asked, "dry_run"));
         follow(asked.tenant());
         ObjectNode answer = summary(config);
         List<String> removed = namesInFile(texts);
@@ -169,7 +183,7 @@ public final class ScrapeApi {
         if (!notes.all(asked.tenant()).containsKey(ScrapeNotes.FILE)) {
             return absent("prometheus.yml");
         }
-        notes.putFile(asked.tenant(), "", false);
+        notes.putFile(asked.tenant(), asked.version(), "", false);
         follow(asked.tenant());
         return ApiAnswer.DONE;
     }

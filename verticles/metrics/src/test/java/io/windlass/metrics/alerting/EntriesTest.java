@@ -76,7 +76,7 @@ class EntriesTest {
     @Test
     void aShorterFileLeavesNoPieceOfTheLongerOne() {
         for (String text : List.of("x" + "\uD83D\uDE00".repeat(25_000), "short", "")) {
-            entries.changeInFormat3(0, ConfigFiles.changes("file", text));
+            entries.edit(0, Optional.empty(), ConfigFiles.changes("file", text), true);
 
             String read = ConfigFiles.text(entries.load(0).of(Kind.CONFIG), "file").orElse("");
             assertTrue(text.equals(read), "a text of " + text.length());

@@ -5,6 +5,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.handler.EntityTags;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.partition.Reply;
 import java.net.URLEncoder;
@@ -38,11 +39,11 @@ record Conditions(HttpServerRequest request, ReplySender sender) {
         }
     }
 
-    /** The query, with {@code If-Match} as a parameter if the endpoint obeys it. */
+    /** The query, with the {@code If-Match} of a write as a parameter: it is obeyed or refused. */
     String parameters() {
         String query = request.query() == null ? "" : request.query();
         if (!request.headers().contains(HttpHeaders.IF_MATCH)
-                || !sender.handler().call().endpoint().fields().contains(Preconditions.IF_MATCH)) {
+                || sender.handler().call().endpoint().method() == Endpoint.Method.GET) {
             return query;
         }
         String tags = String.join(",", request.headers().getAll(HttpHeaders.IF_MATCH));

@@ -7,6 +7,7 @@ import io.windlass.kernel.protocol.Page;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Describes a path that is not a feature endpoint.
@@ -43,6 +44,7 @@ public record DescribedPath(
     public static final String JSON = "application/json";
 
     private static final Pattern VALUE = Pattern.compile("\\{([^}]+)}");
+    private static final String IF_MATCH = "If-Match";
     private static final int OK = 200;
     private static final int SWITCHING_PROTOCOLS = 101;
 
@@ -97,6 +99,11 @@ public record DescribedPath(
                 tag, method, path, summary, status, answer, body, needed, List.of(names), grant);
     }
 
+    /** Returns a copy that obeys the header {@code If-Match}. */
+    public DescribedPath conditional() {
+        return may(Stream.concat(others.stream(), Stream.of(IF_MATCH)).toArray(String[]::new));
+    }
+
     /** Returns a copy that declares the grant or scope that it needs. */
     public DescribedPath granted(String right) {
         return new DescribedPath(
@@ -119,7 +126,8 @@ public record DescribedPath(
                 .results()
                 .forEach(value -> parameter(operation, "path", value.group(1), true));
         needed.forEach(one -> parameter(operation, "query", one, true));
-        others.forEach(one -> parameter(operation, "query", one, false));
+        others.forEach(
+                one -> parameter(operation, one.equals(IF_MATCH) ? "header" : "query", one, false));
         if (!body.isEmpty()) {
             content(operation.putObject("requestBody"), body);
         }

@@ -26,7 +26,8 @@ final class TokenRequest {
     private static final int SECONDS = 600;
     private static final int PATHS_MAX = 16;
     private static final Set<String> PARAMETERS = Set.of("path", "user", "scope", "seconds");
-    private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,3}");
+
+    private static final FieldType<Long> LIFETIME = FieldTypes.digits(1, Callers.TOKEN_SECONDS_MAX);
     private static final Pattern PLACE = Pattern.compile("/[!-~]{1,500}");
 
     /** A token never gets the rights of an operator. A {@code +} in a query arrives as a space. */
@@ -51,11 +52,11 @@ final class TokenRequest {
         if (unknown.isPresent()) {
             return new Read.Bad<>(unknown.get());
         }
-        String seconds = request.getParam("seconds", Integer.toString(SECONDS));
+        Read<Long> lifetime =
+                LIFETIME.read("seconds", request.getParam("seconds", Integer.toString(SECONDS)));
         List<String> paths = request.params().getAll("path");
         Optional<String> user = Optional.ofNullable(request.getParam("user"));
-        if (!NUMBER.matcher(seconds).matches()
-                || Integer.parseInt(seconds) > Callers.TOKEN_SECONDS_MAX) {
+        if (!(lifetime instanceof Read.Good<Long> seconds)) {
             return invalid(
                     "seconds", "seconds must be a number from 1 to " + Callers.TOKEN_SECONDS_MAX);
         }
@@ -73,7 +74,7 @@ final class TokenRequest {
         }
         long end =
                 Math.min(
-                        Instant.now().getEpochSecond() + Integer.parseInt(seconds),
+                        Instant.now().getEpochSecond() + seconds.value(),
                         key.expiresAtMillis() / 1_000);
         return scopes(request, key, user.isPresent())
                 .then(

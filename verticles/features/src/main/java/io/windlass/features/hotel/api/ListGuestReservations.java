@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Lists the reservations of a guest at all hotels, by the end of their holds. Used once. */
+/** Lists reservations at all hotels, by the end of their holds. Used once. */
 final class ListGuestReservations implements Verb.Gathering<Hotels> {
     private static final Comparator<Place> NEWEST_FIRST =
             Comparator.comparingLong(Place::nanos).thenComparing(Place::reservationId).reversed();
@@ -75,14 +75,20 @@ final class ListGuestReservations implements Verb.Gathering<Hotels> {
     private record Search(Asked asked) implements RowLookup<Hotels, Optional<List<Entry>>> {
         @Override
         public Optional<List<Entry>> read(Hotels committed, Moment now) {
-            GuestIndex index = asked.email.isPresent() ? committed.byEmail : committed.byAccount;
+            GuestIndex index =
+                    asked.email.isPresent()
+                            ? committed.byEmail
+                            : asked.accountId.isPresent()
+                                    ? committed.byAccount
+                                    : committed.byTenant;
             if (!index.catchUp()) {
                 return Optional.empty();
             }
             String guest =
                     asked.email
                             .map(text -> text.toLowerCase(Locale.ROOT))
-                            .orElseGet(asked.accountId::orElseThrow);
+                            .or(asked::accountId)
+                            .orElse(GuestIndex.ANYONE);
             Place last = asked.cursor.map(Place::ofCursor).orElse(new Place(Long.MAX_VALUE, ""));
             int count = asked.limit + 1;
             List<Reservation> all = index.last(asked.tenant, guest, last.nanos, last.nanos, count);
@@ -109,7 +115,7 @@ final class ListGuestReservations implements Verb.Gathering<Hotels> {
                 Endpoint.Method.GET,
                 path,
                 Endpoint.Scope.READ,
-                "Lists the reservations of a guest",
+                "Lists all reservations, or those of a guest",
                 form.fields(),
                 Optional.empty(),
                 new Verb.Ask<>(
@@ -118,7 +124,7 @@ final class ListGuestReservations implements Verb.Gathering<Hotels> {
     }
 
     private static Read<ListGuestReservations> of(Asked asked) {
-        return asked.email.isPresent() == asked.accountId.isPresent()
+        return asked.email.isPresent() && asked.accountId.isPresent()
                 ? Read.bad(FieldType.INVALID_FIELD, "email", "send either email or account_id")
                 : Read.good(new ListGuestReservations(asked));
     }

@@ -17,6 +17,7 @@ import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -74,12 +75,16 @@ public final class StayEndpoints {
                         PATH + "/change",
                         Endpoint.Scope.WRITE,
                         "Changes dates, rooms or guest, and pays or refunds the difference",
-                        CHANGE.fields(),
+                        Preconditions.withIfMatch(CHANGE.fields()),
                         CHANGE.id(),
                         new Verb.Submit<>(
                                 RecordEndpoint.result(HotelDocuments.ChangedStay.class),
                                 successes,
-                                request -> change(CHANGE.read(request), payments))),
+                                request ->
+                                        change(
+                                                CHANGE.read(request),
+                                                request.find(Preconditions.IF_MATCH),
+                                                payments))),
                 RecordEndpoint.post(
                                 629,
                                 PATH + "/change/simulate",
@@ -129,7 +134,7 @@ public final class StayEndpoints {
     }
 
     private static Read<Verb.Intent<Hotels>> change(
-            RequestedChange asked, PaymentSettings payments) {
+            RequestedChange asked, Optional<String> tags, PaymentSettings payments) {
         Reservation.Id id = asked.reservation();
         if (asked.accountId().isPresent() && asked.returnUrl().isPresent()) {
             return Read.bad(
@@ -142,7 +147,7 @@ public final class StayEndpoints {
         return Checkouts.intent(
                 id,
                 asked.accountId().orElse(PaymentOrder.HOME),
-                place -> new ChangeReservation(asked, ticket, place));
+                place -> new ChangeReservation(asked, ticket, place, tags));
     }
 
     private static Read<Verb.Intent<Hotels>> repeat(Repeating asked) {

@@ -2,6 +2,7 @@ package io.windlass.features.hotel.rules;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Sink;
+import io.windlass.features.hotel.state.Booking;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.HotelRejection;
@@ -15,6 +16,7 @@ import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.Message;
@@ -33,9 +35,11 @@ import java.util.Optional;
  *
  * @param ticket of the guest's page; empty texts unless a card pays
  * @param partition that of the account or of payments; 0 for the hotel's own
+ * @param tags those of {@code If-Match}; a repeated change is answered whatever they are
  */
 @Message(value = 0x061A, format = 3)
-public record ChangeReservation(RequestedChange asked, PaymentSettings.Ticket ticket, int partition)
+public record ChangeReservation(
+        RequestedChange asked, PaymentSettings.Ticket ticket, int partition, Optional<String> tags)
         implements HotelCommand, OnceCommand<Hotels>, LastingCommand<Hotels> {
 
     public Reservation.Id reservation() {
@@ -90,6 +94,9 @@ public record ChangeReservation(RequestedChange asked, PaymentSettings.Ticket ti
             return Outcome.refused(HotelRejection.RESERVATION_NOT_FOUND);
         }
         Reservation now = found.get();
+        if (tags.isPresent() && !Preconditions.hold(tags.get(), Booking.of(now, state))) {
+            return Outcome.refused(Preconditions.Refusal.PRECONDITION_FAILED);
+        }
         Rebooking rebooking = new Rebooking(state, now, asked.wish());
         Optional<Answer> refusal = rebooking.refusal(moment.timeNanos());
         if (refusal.isPresent()) {
@@ -175,7 +182,8 @@ public record ChangeReservation(RequestedChange asked, PaymentSettings.Ticket ti
     /** A hash of the request, never 0. A retry draws another ticket. */
     private long fingerprint() {
         Sink sink = new Sink(256);
-        new ChangeReservation(asked, new PaymentSettings.Ticket("", "", false), 0).write(sink);
+        new ChangeReservation(asked, new PaymentSettings.Ticket("", "", false), 0, Optional.empty())
+                .write(sink);
         return Hashes.sha256Of128(sink.toBytes()).high() | 1;
     }
 

@@ -19,6 +19,9 @@ import java.util.function.Function;
  * partition's loop.
  */
 public final class GuestIndex implements RecordFollower<Reservation> {
+    /** The one guest of an index that has all reservations of a tenant. */
+    public static final String ANYONE = "*";
+
     private static final int READ_AT_ONCE = 2_000;
     private static final int ENTRY_BYTES = 72;
 

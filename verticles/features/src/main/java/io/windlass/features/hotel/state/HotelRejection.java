@@ -5,7 +5,6 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.endpoint.Preconditions;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Reasons to refuse, in order of precedence. */
 public enum HotelRejection implements Rejection {
@@ -72,8 +71,6 @@ public enum HotelRejection implements Rejection {
 
     /** These, and the refusal of a conditional write. */
     public static List<Rejection> all() {
-        return Stream.<Rejection>concat(
-                        Stream.of(values()), Stream.of(Preconditions.Refusal.values()))
-                .toList();
+        return Preconditions.withRefusal(values());
     }
 }

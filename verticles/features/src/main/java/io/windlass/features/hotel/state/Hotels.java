@@ -75,6 +75,7 @@ public final class Hotels implements ChannelState, ArchiveState {
     public final Records<Reservation.Id, Folio> folios;
     public final GuestIndex byEmail;
     public final GuestIndex byAccount;
+    public final GuestIndex byTenant;
     public final Agenda agenda;
 
     private final RecordArchive archive;
@@ -107,6 +108,7 @@ public final class Hotels implements ChannelState, ArchiveState {
         // The order is a disk format.
         this.byEmail = new GuestIndex(reservations, archive, one -> one.stay().guest().address());
         this.byAccount = new GuestIndex(reservations, archive, one -> one.money().accountId());
+        this.byTenant = new GuestIndex(reservations, archive, one -> GuestIndex.ANYONE);
         archive.add(reservations, kept, this::isFinished).with(aftermaths).with(folios);
         archive.add(
                 nights.blocks, 0, (block, now) -> Stay.isPast(block.id().end().minusDays(1), now));

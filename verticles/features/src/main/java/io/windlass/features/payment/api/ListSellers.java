@@ -11,9 +11,11 @@ import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Lists the sellers of a tenant by id. They have no index, so a worker reads them. */
@@ -49,8 +51,14 @@ record ListSellers(
                         accounts.put(one.id(), one.account());
                     }
                 });
+        Set<Seller.Id> closed = new HashSet<>();
+        Seller.Closed.ROWS.forEach(cut, one -> closed.add(one.id()));
         return first.values().stream()
-                .map(seller -> seller.shown(accounts.getOrDefault(seller.id(), "")))
+                .map(
+                        seller ->
+                                seller.shown(
+                                        accounts.getOrDefault(seller.id(), ""),
+                                        closed.contains(seller.id())))
                 .toList();
     }
 

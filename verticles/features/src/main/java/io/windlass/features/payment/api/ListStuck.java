@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 
 /** Lists the work that retries could not finish and an operator must look at. */
 public record ListStuck(@Tenant int tenant) implements Question<Payments> {
+    private static final String NO_RESULT = "no result yet";
     private static final int COUNT_MAX = 1_000;
     private static final int ALL_MAX = 100_000;
 
@@ -76,7 +77,9 @@ public record ListStuck(@Tenant int tenant) implements Question<Payments> {
                     refund.paymentId(),
                     refund.orderId(),
                     new Unconfirmed(
-                            refund.amount(), refund.currency(), refund.lastResult().orElse("")));
+                            refund.amount(),
+                            refund.currency(),
+                            refund.lastResult().orElse(NO_RESULT)));
         }
     }
 
@@ -90,7 +93,9 @@ public record ListStuck(@Tenant int tenant) implements Question<Payments> {
                     payout.id(),
                     payout.sellerId(),
                     new Unconfirmed(
-                            payout.amount(), payout.currency(), payout.lastResult().orElse("")));
+                            payout.amount(),
+                            payout.currency(),
+                            payout.lastResult().orElse(NO_RESULT)));
         }
     }
 

@@ -15,6 +15,7 @@ import io.windlass.features.payment.rules.PaymentQuestion;
 import io.windlass.features.payment.rules.PaymentWatcher;
 import io.windlass.features.payment.rules.ProviderView;
 import io.windlass.features.payment.rules.RefundOrder;
+import io.windlass.features.payment.rules.SellerCommand;
 import io.windlass.features.payment.rules.ShopCommand;
 import io.windlass.features.payment.rules.ShopEvent;
 import io.windlass.features.payment.sandbox.FaultCommand;
@@ -32,8 +33,10 @@ import io.windlass.features.payment.state.RiskRules;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.RecordEndpoint;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +45,9 @@ import java.util.stream.Stream;
 
 /** The endpoints of payments. */
 public final class PaymentEndpoints {
+    /** The conditional writes of sellers and risk rules. */
+    public static final Preconditions CONDITIONS = new Preconditions("payment", 0x0730);
+
     private static final String PAYMENTS = "/v1/payments";
     private static final String PAYMENT = PAYMENTS + "/{payment_id}";
     static final String STRIPE = "/v1/psp/stripe";
@@ -111,6 +117,14 @@ public final class PaymentEndpoints {
                             .asks(
                                     BookQuestion.ListReconciliations.class,
                                     BookQuestion.ReconciliationList.class),
+                    get(
+                                    732,
+                                    RECONCILIATIONS + "/{reconciliation_id}",
+                                    READ,
+                                    "Shows a reconciliation")
+                            .asks(
+                                    BookQuestion.ShowReconciliation.class,
+                                    Reconciliation.Shown.class),
                     get(712, PAYOUTS + "/{payout_id}", READ, "Shows a payout")
                             .asks(PaymentQuestion.ShowPayout.class, Payout.Shown.class));
 
@@ -140,10 +154,16 @@ public final class PaymentEndpoints {
         Stream<Endpoint<Payments>> asked =
                 Stream.concat(
                         Stream.of(
-                                NewRequests.putSeller(SELLER, settings),
+                                CONDITIONS.guard(NewRequests.putSeller(SELLER, settings)),
+                                closing(733, "/close", "Refuses new payments to a seller", true),
+                                closing(
+                                        734,
+                                        "/reopen",
+                                        "Accepts payments to a seller again",
+                                        false),
                                 NewRequests.putStripeAccount(STRIPE),
                                 NewRequests.payOut(PAYOUTS, settings),
-                                NewRequests.putRiskRules(RISK),
+                                CONDITIONS.guard(NewRequests.putRiskRules(RISK)),
                                 NewRequests.openPayment(PAYMENTS, settings)),
                         RECORDS.stream());
         return Stream.of(
@@ -158,6 +178,17 @@ public final class PaymentEndpoints {
                         Stream.of(PaymentWatcher.endpoint(PAYMENT + "/live"), LedgerAudit.ENDPOINT))
                 .flatMap(endpoints -> endpoints)
                 .toList();
+    }
+
+    private static Endpoint<Payments> closing(
+            int number, String verb, String summary, boolean isClosed) {
+        return CONDITIONS.guard(
+                post(number, SELLER + verb, OPERATE, summary)
+                        .submits(
+                                Seller.Id.class,
+                                Seller.Shown.class,
+                                (id, request) ->
+                                        Read.good(new SellerCommand.CloseSeller(id, isClosed))));
     }
 
     private static Endpoint<Payments> home(Endpoint<Payments> endpoint) {

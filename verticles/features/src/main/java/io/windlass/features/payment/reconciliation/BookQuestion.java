@@ -10,6 +10,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
@@ -63,6 +64,16 @@ public sealed interface BookQuestion extends Question<Payments> {
         }
     }
 
+    /** Asks for a reconciliation. */
+    record ShowReconciliation(Reconciliation.Id id) implements BookQuestion {
+        @Override
+        public Finding<Payments> ask(Payments committed, Moment now) {
+            return Finding.found(
+                    committed.reconciliations.all.find(id).map(Reconciliation::shown),
+                    PaymentRejection.RECONCILIATION_NOT_FOUND);
+        }
+    }
+
     /** Lists the reconciliations of a tenant. */
     record ListReconciliations(
             @Tenant int tenant,
@@ -73,12 +84,7 @@ public sealed interface BookQuestion extends Question<Payments> {
                             max = 1_000,
                             defaultValue = "100")
                     int limit,
-            @Property(
-                            value = "The next_cursor of the previous page.",
-                            example = "17",
-                            max = 18,
-                            pattern = "^[0-9]{1,18}$")
-                    Optional<String> cursor)
+            @Pages.NumberCursor Optional<String> cursor)
             implements BookQuestion {
         @Override
         public Finding<Payments> ask(Payments committed, Moment now) {

@@ -8,7 +8,6 @@ import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.RiskRules;
 import io.windlass.features.payment.state.Seller;
-import io.windlass.features.payment.state.StripeTransfer;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
@@ -35,12 +34,7 @@ public sealed interface PaymentQuestion extends Question<Payments> {
     record ShowSeller(Seller.Id id) implements PaymentQuestion {
         @Override
         public Finding<Payments> ask(Payments committed, Moment now) {
-            return Finding.found(
-                    committed
-                            .sellers
-                            .find(id)
-                            .map(seller -> seller.shown(StripeTransfer.destination(committed, id))),
-                    PaymentRejection.SELLER_NOT_FOUND);
+            return Finding.found(Seller.find(committed, id), PaymentRejection.SELLER_NOT_FOUND);
         }
     }
 

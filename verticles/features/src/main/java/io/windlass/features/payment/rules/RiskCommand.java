@@ -7,6 +7,8 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.RiskReview;
 import io.windlass.features.payment.state.RiskRules;
 import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -19,7 +21,13 @@ import java.util.Optional;
 public sealed interface RiskCommand extends PaymentCommand {
     /** Replaces the risk rules of a tenant. */
     @Message(value = 0x0716, format = 2)
-    record PutRiskRules(RiskRules rules) implements RiskCommand {
+    record PutRiskRules(RiskRules rules) implements RiskCommand, Edit<Payments> {
+        @Override
+        public Optional<Document> edited(Payments state) {
+            int tenant = rules.tenant();
+            return Optional.of(
+                    state.risks.rules.find(tenant).orElse(RiskRules.none(tenant)).masked());
+        }
 
         @Override
         public boolean isOpening() {

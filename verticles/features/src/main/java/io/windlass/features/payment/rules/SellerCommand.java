@@ -9,8 +9,10 @@ import io.windlass.features.payment.state.Psp;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeTransfer;
 import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Since;
@@ -25,7 +27,12 @@ public sealed interface SellerCommand extends PaymentCommand {
     @Message(value = 0x0701, version = 2, format = 2)
     record PutSeller(
             Seller.Id id, String name, Denomination money, int fee, @Since(2) String stripeAccount)
-            implements SellerCommand {
+            implements SellerCommand, Edit<Payments> {
+        @Override
+        public Optional<Document> edited(Payments state) {
+            return Seller.find(state, id);
+        }
+
         @Override
         public boolean isOpening() {
             return true;
@@ -46,7 +53,7 @@ public sealed interface SellerCommand extends PaymentCommand {
                             && before.get().name().equals(name)
                             && before.get().fee() == fee
                             && StripeTransfer.destination(state, id).equals(stripeAccount)
-                    ? PaymentCommand.done(before.get().shown(stripeAccount))
+                    ? PaymentCommand.done(edited(state).orElseThrow())
                     : Outcome.logged(new SellerEvent.SellerPut(this, before.isEmpty()));
         }
     }
@@ -54,7 +61,12 @@ public sealed interface SellerCommand extends PaymentCommand {
     /** Changes a seller, and keeps the members that its request has left out. */
     @Message(value = 0x0723, version = 2, format = 3)
     record ChangeSeller(PutSeller put, boolean keepsFee, boolean keepsAccount)
-            implements SellerCommand {
+            implements SellerCommand, Edit<Payments> {
+        @Override
+        public Optional<Document> edited(Payments state) {
+            return Seller.find(state, put.id);
+        }
+
         @Override
         public boolean isOpening() {
             return true;
@@ -71,6 +83,27 @@ public sealed interface SellerCommand extends PaymentCommand {
             String account =
                     keepsAccount ? StripeTransfer.destination(state, put.id) : put.stripeAccount;
             return new PutSeller(put.id, put.name, put.money, fee, account).decide(state, moment);
+        }
+    }
+
+    /**
+     * Stops or resumes new payments to a seller. Its money, refunds and payouts are not affected.
+     */
+    @Message(value = 0x072F, format = 3)
+    record CloseSeller(Seller.Id id, boolean isClosed) implements SellerCommand, Edit<Payments> {
+        @Override
+        public Optional<Document> edited(Payments state) {
+            return Seller.find(state, id);
+        }
+
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            if (!state.sellers.contains(id)) {
+                return Outcome.refused(PaymentRejection.SELLER_NOT_FOUND);
+            }
+            return state.closedSellers.contains(id) == isClosed
+                    ? PaymentCommand.done(edited(state).orElseThrow())
+                    : Outcome.logged(new SellerEvent.SellerClosed(this));
         }
     }
 

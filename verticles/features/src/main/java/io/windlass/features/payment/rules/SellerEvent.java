@@ -51,8 +51,34 @@ public sealed interface SellerEvent extends PaymentEvent {
 
         @Override
         public Answer answer(Payments state, Moment moment) {
-            Seller.Shown shown = cause.seller().shown(cause.stripeAccount());
+            Seller.Shown shown =
+                    cause.seller()
+                            .shown(cause.stripeAccount(), state.closedSellers.contains(cause.id()));
             return isNew ? Answer.created(shown) : Answer.done(shown);
+        }
+    }
+
+    /** A seller was closed or opened again. */
+    @Message(value = 0x07B5, format = 3)
+    record SellerClosed(SellerCommand.CloseSeller cause) implements SellerEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            if (cause.isClosed()) {
+                state.closedSellers.put(new Seller.Closed(cause.id()));
+            } else {
+                state.closedSellers.remove(cause.id());
+            }
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.done(
+                    state.sellers
+                            .find(cause.id())
+                            .orElseThrow()
+                            .shown(
+                                    StripeTransfer.destination(state, cause.id()),
+                                    cause.isClosed()));
         }
     }
 

@@ -171,6 +171,9 @@ public sealed interface ShopCommand extends PaymentCommand {
             if (seller.isEmpty()) {
                 return Optional.of(Outcome.refused(PaymentRejection.SELLER_NOT_FOUND));
             }
+            if (state.closedSellers.contains(sellerId)) {
+                return Optional.of(Outcome.refused(PaymentRejection.SELLER_CLOSED));
+            }
             boolean isTaken =
                     state.places
                             .find(new Order.Id(id.tenant(), order.orderId()))

@@ -1,6 +1,8 @@
 package io.windlass.features.payment.state;
 
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.endpoint.Preconditions;
+import java.util.List;
 
 /** Reasons to refuse, in order of precedence. */
 public enum PaymentRejection implements Rejection {
@@ -40,7 +42,8 @@ public enum PaymentRejection implements Rejection {
             Retry.NEVER,
             "The seller has no stripe_account: set one, or pay by hand and send manual"),
     DISPUTE_NOT_FOUND(1_730, 404, Retry.NEVER, "There is no dispute with this id"),
-    SIMULATION_IMPOSSIBLE(1_731, 409, Retry.NEVER, "This cannot happen to the payment now");
+    SIMULATION_IMPOSSIBLE(1_731, 409, Retry.NEVER, "This cannot happen to the payment now"),
+    SELLER_CLOSED(1_732, 422, Retry.NEVER, "The seller is closed and takes no new payments");
 
     private final Terms terms;
 
@@ -51,5 +54,10 @@ public enum PaymentRejection implements Rejection {
     @Override
     public Terms terms() {
         return terms;
+    }
+
+    /** These rejections, and that of a conditional write. */
+    public static List<Rejection> all() {
+        return Preconditions.withRefusal(values());
     }
 }

@@ -63,6 +63,7 @@ public final class Payments implements ChannelState, ArchiveState {
                             StripeTables.TABLES,
                             List.of(
                                     PaymentDetails.ROWS,
+                                    Seller.Closed.ROWS,
                                     Dispute.ROWS,
                                     SandboxCharge.ROWS,
                                     Adjustments.Adjustment.ROWS,
@@ -71,6 +72,7 @@ public final class Payments implements ChannelState, ArchiveState {
                     .toList();
 
     public final Records<Seller.Id, Seller> sellers;
+    public final Records<Seller.Id, Seller.Closed> closedSellers;
     public final Records<Payment.Id, Payment> payments;
     public final Records<Order.Id, Order.Place> places;
     public final Records<String, Page> pages;
@@ -126,6 +128,7 @@ public final class Payments implements ChannelState, ArchiveState {
         TableSource source = archive.tables();
         this.settings = settings;
         this.sellers = Seller.ROWS.in(source);
+        this.closedSellers = Seller.Closed.ROWS.in(source);
         this.payments = Payment.ROWS.in(source);
         this.places = Order.Place.ROWS.in(source);
         this.pages = Page.ROWS.in(source);

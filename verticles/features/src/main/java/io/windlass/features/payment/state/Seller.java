@@ -1,6 +1,7 @@
 package io.windlass.features.payment.state;
 
 import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
@@ -49,8 +50,26 @@ public record Seller(
                             value = "The connected account at Stripe.",
                             example = "acct_1",
                             omitted = true)
-                    Optional<String> stripeAccount)
+                    Optional<String> stripeAccount,
+            @Property("Whether new payments are refused.") boolean closed)
             implements RecordDocument {}
+
+    /** Marks a seller that takes no new payments. */
+    public record Closed(Id id) {
+        public static final RecordTable<Id, Closed> ROWS =
+                RecordTable.of("closed-sellers", Id.class, Closed.class);
+    }
+
+    /** A seller as a GET answers with it. */
+    public static Optional<Document> find(Payments state, Id id) {
+        return state.sellers
+                .find(id)
+                .map(
+                        one ->
+                                one.shown(
+                                        StripeTransfer.destination(state, id),
+                                        state.closedSellers.contains(id)));
+    }
 
     /** The balances of a seller. */
     public record Balance(
@@ -77,7 +96,7 @@ public record Seller(
             @Property(value = "Delivered, less fees.", example = "29.25") String payable,
             @Property(value = "Paid out.", example = "0.00") String paidOut) {}
 
-    public Shown shown(String stripeAccount) {
+    public Shown shown(String stripeAccount, boolean isClosed) {
         String percent = Integer.toString(fee / PERCENT);
         String rest =
                 fee % PERCENT == 0
@@ -88,7 +107,8 @@ public record Seller(
                 name,
                 money.code(),
                 percent + rest.replaceFirst("0$", ""),
-                stripeAccount.isEmpty() ? Optional.empty() : Optional.of(stripeAccount));
+                stripeAccount.isEmpty() ? Optional.empty() : Optional.of(stripeAccount),
+                isClosed);
     }
 
     /** The balances at the provider {@code psp}, with those at the others beside them. */

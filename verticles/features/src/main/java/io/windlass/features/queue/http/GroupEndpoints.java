@@ -41,6 +41,9 @@ public final class GroupEndpoints {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
+    /** Room for 1,000 offsets of topics with the longest names. */
+    private static final int OFFSETS_BYTES_MAX = 512 << 10;
+
     private GroupEndpoints() {}
 
     /** The receipts of a request. */
@@ -194,10 +197,12 @@ public final class GroupEndpoints {
                         RecordEndpoint.result(ListGroups.Page.class),
                         (read, request) -> read::run),
                 Endpoints.runs(
-                        post(810, "/offsets", "Resets the offsets of a consumer group"),
-                        OffsetsRequest.class,
-                        OffsetsSet.RESULT,
-                        (read, request) -> GroupPlans.commit(read.command(), spread(request))),
+                                post(810, "/offsets", "Resets the offsets of a consumer group"),
+                                OffsetsRequest.class,
+                                OffsetsSet.RESULT,
+                                (read, request) ->
+                                        GroupPlans.commit(read.command(), spread(request)))
+                        .withBody(OFFSETS_BYTES_MAX),
                 Endpoints.gathers(
                         RecordEndpoint.get(
                                 811,

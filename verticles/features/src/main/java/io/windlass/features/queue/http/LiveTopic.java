@@ -42,8 +42,7 @@ public final class LiveTopic implements Follower<Topics> {
                                     "The start offset in each partition, earliest or latest;"
                                             + " latest by default.",
                             example = "earliest",
-                            pattern = "^([0-9]{1,18}|earliest|latest)$",
-                            max = 18)
+                            type = OffsetType.class)
                     Optional<String> offset) {
         public long from(long start, long end) {
             return Math.min(end, OffsetType.resolve(offset.orElse("latest"), start, end));

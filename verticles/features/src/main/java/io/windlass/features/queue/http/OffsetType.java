@@ -3,6 +3,7 @@ package io.windlass.features.queue.http;
 import io.windlass.features.queue.groups.SetOffsets;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.PlainText;
 import io.windlass.kernel.field.Read;
 import java.util.regex.Pattern;
 
@@ -13,7 +14,7 @@ public final class OffsetType implements FieldType<String> {
 
     @Override
     public Read<String> read(String name, Object raw) {
-        String words = raw instanceof Long number ? number.toString() : String.valueOf(raw);
+        String words = PlainText.whole(raw).map(Object::toString).orElse(String.valueOf(raw));
         return PATTERN.matcher(words).matches()
                 ? Read.good(words)
                 : Read.bad(INVALID_FIELD, name, name + " must be an offset, earliest or latest");

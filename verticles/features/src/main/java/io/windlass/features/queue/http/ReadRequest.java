@@ -14,8 +14,7 @@ public record ReadRequest(
         @Property(
                         value = "The start offset, earliest or latest.",
                         example = "17",
-                        pattern = "^([0-9]{1,18}|earliest|latest)$",
-                        max = 18)
+                        type = OffsetType.class)
                 Optional<String> offset,
         @Property(
                         name = "time",

@@ -17,6 +17,7 @@ import io.windlass.features.queue.topics.ShowTopic;
 import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.RecordEndpoint;
@@ -78,7 +79,7 @@ public final class TopicEndpoints {
                 TOPIC,
                 OPERATE,
                 "Creates a topic, or changes the settings that it names",
-                form.fields(),
+                Preconditions.withIfMatch(form.fields()),
                 Optional.empty(),
                 new Verb.Run<>(
                         RecordEndpoint.result(ConfiguredTopic.class),
@@ -86,7 +87,9 @@ public final class TopicEndpoints {
                         request ->
                                 Read.good(
                                         TopicPlans.change(
-                                                TopicRequest.change(form, request), spreads))));
+                                                TopicRequest.change(form, request),
+                                                spreads,
+                                                request.find(Preconditions.IF_MATCH)))));
     }
 
     private static Endpoint<Topics> remove() {
@@ -98,11 +101,15 @@ public final class TopicEndpoints {
                 TOPIC,
                 OPERATE,
                 "Deletes a topic with its messages",
-                form.fields(),
+                Preconditions.withIfMatch(form.fields()),
                 Optional.empty(),
                 new Verb.Submit<>(
                         RecordEndpoint.result(Topic.class),
-                        request -> Read.good(TopicPlans.remove(form.read(request)))));
+                        request ->
+                                Read.good(
+                                        TopicPlans.remove(
+                                                form.read(request),
+                                                request.find(Preconditions.IF_MATCH)))));
     }
 
     private static Endpoint<Topics> send() {

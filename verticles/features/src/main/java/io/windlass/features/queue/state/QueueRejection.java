@@ -1,6 +1,8 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.endpoint.Preconditions;
+import java.util.List;
 
 /** Reasons to refuse, in order of precedence. */
 public enum QueueRejection implements Rejection {
@@ -108,5 +110,10 @@ public enum QueueRejection implements Rejection {
     @Override
     public Terms terms() {
         return terms;
+    }
+
+    /** These rejections, and that of a conditional write. */
+    public static List<Rejection> all() {
+        return Preconditions.withRefusal(values());
     }
 }

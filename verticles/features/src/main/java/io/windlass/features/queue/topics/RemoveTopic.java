@@ -4,6 +4,8 @@ import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -11,7 +13,12 @@ import java.util.Optional;
 
 /** Removes a topic with its messages. */
 @Message(value = 0x0802, format = 2)
-public record RemoveTopic(Topic.Id id) implements FreeingCommand {
+public record RemoveTopic(Topic.Id id) implements FreeingCommand, Edit<Topics> {
+    @Override
+    public Optional<Document> edited(Topics state) {
+        return ConfiguredTopic.find(state, id).map(Document.class::cast);
+    }
+
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Optional<Topic> found = state.topics.find(id);

@@ -1,24 +1,26 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.Logs;
-import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Spreads;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -26,6 +28,9 @@ import java.util.function.Supplier;
  * node stops before that, the errands of the topic's home complete it.
  */
 public final class TopicPlans {
+    /** The conditional writes of topics. */
+    public static final Preconditions CONDITIONS = new Preconditions("queue", 0x0836);
+
     private static final int CHANGES_MAX = 200;
 
     private TopicPlans() {}
@@ -34,18 +39,28 @@ public final class TopicPlans {
      * Creates or changes a topic; {@code spreads} tells whether a new one spreads over the logs.
      */
     public static Plan<Topics> change(TopicChange change, boolean spreads) {
+        return change(change, spreads, Optional.empty());
+    }
+
+    /** Like the other {@code change}, if the topic has one of {@code tags}. */
+    public static Plan<Topics> change(TopicChange change, boolean spreads, Optional<String> tags) {
+        IntFunction<Command<Topics>> command =
+                logs -> CONDITIONS.guard(new ConfigureTopic(change, spreads ? logs : 1), tags);
+        Verb.Intent<Topics> intent =
+                intent(
+                        change.id(),
+                        command.apply(1),
+                        logs -> spread(change.id(), command.apply(logs)));
         return count ->
                 change.fault()
                         .<Plan.Step<Topics>>map(Plan.Done::new)
                         .orElseGet(
                                 () ->
                                         new Plan.Execute<>(
-                                                intent(
-                                                        change.id(),
-                                                        new ConfigureTopic(change, 1),
-                                                        logs -> spread(change, spreads ? logs : 1)),
+                                                intent,
                                                 answer ->
                                                         answer.equals(FormatFeature.TOO_NEW)
+                                                                        && tags.isEmpty()
                                                                 ? read(
                                                                         change,
                                                                         count,
@@ -85,30 +100,36 @@ public final class TopicPlans {
                 : new Plan.Done<>(FormatFeature.TOO_NEW);
     }
 
-    private static Plan.Step<Topics> spread(TopicChange change, int logs) {
+    private static Plan.Step<Topics> spread(Topic.Id id, Command<Topics> command) {
         return execute(
-                change.id(),
-                new ConfigureTopic(change, logs),
+                id,
+                command,
                 answer ->
                         answer.equals(ConfigureTopic.STILL_THERE)
-                                ? new Plan.Retry<>(() -> spread(change, logs), answer)
-                                : whenCopied(change.id(), answer));
+                                ? new Plan.Retry<>(() -> spread(id, command), answer)
+                                : whenCopied(id, answer));
     }
 
     public static Verb.Intent<Topics> remove(RemoveTopic remove) {
+        return remove(remove, Optional.empty());
+    }
+
+    /** Removes a topic if it has one of {@code tags}. */
+    public static Verb.Intent<Topics> remove(RemoveTopic remove, Optional<String> tags) {
+        Command<Topics> command = CONDITIONS.guard(remove, tags);
         return intent(
                 remove.id(),
-                remove,
-                logs -> execute(remove.id(), remove, answer -> whenCopied(remove.id(), answer)));
+                command,
+                logs -> execute(remove.id(), command, answer -> whenCopied(remove.id(), answer)));
     }
 
     private static Verb.Intent<Topics> intent(
-            Topic.Id id, QueueCommand command, Plan<Topics> plan) {
+            Topic.Id id, Command<Topics> command, Plan<Topics> plan) {
         return new Verb.Intent<>(id.route(), command, Optional.empty(), Optional.of(first -> plan));
     }
 
     private static Plan.Step<Topics> execute(
-            Topic.Id id, QueueCommand command, Function<Answer, Plan.Step<Topics>> then) {
+            Topic.Id id, Command<Topics> command, Function<Answer, Plan.Step<Topics>> then) {
         return new Plan.Execute<>(new Verb.Intent<>(id.route(), command), then);
     }
 

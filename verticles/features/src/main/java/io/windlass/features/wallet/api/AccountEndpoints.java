@@ -19,6 +19,8 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Access;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
@@ -184,11 +186,11 @@ final class AccountEndpoints {
                 Endpoint.Method.POST,
                 PATH + path,
                 summary,
-                List.copyOf(fields),
-                new Verb.Submit<>(WalletResults.ACCOUNT, request -> intent(request, action)));
+                Preconditions.withIfMatch(fields),
+                new Verb.Run<>(WalletResults.ACCOUNT, request -> plan(request, action)));
     }
 
-    private static Read<Verb.Intent<Wallets>> intent(Request request, Action action) {
+    private static Read<Plan<Wallets>> plan(Request request, Action action) {
         return Read.good(StripedChange.of(request, target -> action.of(request, target)));
     }
 

@@ -83,7 +83,7 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
         for (Object one : list) {
             Read<Wanted> leg = leg(name, one);
             if (leg instanceof Read.Bad<Wanted> bad) {
-                return new Read.Bad<>(bad.why());
+                return new Read.Bad<>(bad.why().inItem(name, legs.size()));
             }
             legs.add(((Read.Good<Wanted>) leg).value());
         }

@@ -5,6 +5,8 @@ import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
@@ -23,13 +25,14 @@ final class MetadataEndpoint {
                     List.of(
                             WalletFields.ACCOUNT_ID,
                             WalletFields.NEW_METADATA,
-                            WalletFields.IF_VERSION),
+                            WalletFields.IF_VERSION,
+                            Preconditions.IF_MATCH),
                     Optional.empty(),
-                    new Verb.Submit<>(WalletResults.ACCOUNT, MetadataEndpoint::read));
+                    new Verb.Run<>(WalletResults.ACCOUNT, MetadataEndpoint::read));
 
     private MetadataEndpoint() {}
 
-    private static Read<Verb.Intent<Wallets>> read(Request request) {
+    private static Read<Plan<Wallets>> read(Request request) {
         Metadata metadata = request.get(WalletFields.NEW_METADATA);
         return Read.good(
                 StripedChange.of(

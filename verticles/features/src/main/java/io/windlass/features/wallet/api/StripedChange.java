@@ -10,9 +10,11 @@ import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -29,15 +31,21 @@ import java.util.function.Function;
  * and closing, and the answer waits until every stripe has the change.
  */
 final class StripedChange implements Plan<Wallets> {
+    private static final Answer CHANGED =
+            Answer.rejected(Preconditions.Refusal.PRECONDITION_FAILED);
+
     private final Function<AccountCommand.Target, AccountCommand> action;
     private final AccountCommand.Target target;
     private final Id128 name;
     private final boolean isStriped;
     private AccountCommand command;
 
-    private StripedChange(Request request, Function<AccountCommand.Target, AccountCommand> action) {
+    private StripedChange(
+            Request request,
+            long ifVersion,
+            Function<AccountCommand.Target, AccountCommand> action) {
         String accountId = request.get(WalletFields.ACCOUNT_ID);
-        long ifVersion = request.find(WalletFields.IF_VERSION).orElse(AccountCommand.ANY_VERSION);
+
         this.action = action;
         this.target = new AccountCommand.Target(request.tenant(), ifVersion, accountId);
         this.name = Wallets.name(request.tenant(), accountId);
@@ -45,12 +53,50 @@ final class StripedChange implements Plan<Wallets> {
         this.command = action.apply(target);
     }
 
-    /** The intent of a request to an existing account; {@code action} makes its command. */
-    static Verb.Intent<Wallets> of(
+    /** The plan of a request to an existing account; {@code action} makes its command. */
+    static Plan<Wallets> of(
             Request request, Function<AccountCommand.Target, AccountCommand> action) {
-        StripedChange change = new StripedChange(request, action);
-        return new Verb.Intent<>(
-                change.route(), change.command, Optional.empty(), Optional.of(first -> change));
+        long ifVersion = request.find(WalletFields.IF_VERSION).orElse(AccountCommand.ANY_VERSION);
+        StripedChange change = new StripedChange(request, ifVersion, action);
+        Optional<String> tags =
+                request.find(Preconditions.IF_MATCH).filter(any -> !any.equals("*"));
+        if (tags.isEmpty()) {
+            return count -> new Execute<>(change.intent(), Done::new);
+        }
+        // The version of the document with the tag detects a change between the two steps.
+        long[] version = {ifVersion};
+        StripedAccount check =
+                new StripedAccount(
+                        change.name,
+                        account -> {
+                            version[0] = account.sum().version();
+                            boolean isSame =
+                                    Preconditions.hold(tags.get(), account.document())
+                                            && (ifVersion == AccountCommand.ANY_VERSION
+                                                    || ifVersion == version[0]);
+                            return isSame ? PartitionParts.KEPT : CHANGED;
+                        });
+        return count ->
+                new Query<>(
+                        check,
+                        Plan.ifAccepted(
+                                () ->
+                                        new Execute<>(
+                                                new StripedChange(request, version[0], action)
+                                                        .intent(),
+                                                StripedChange::asPrecondition)));
+    }
+
+    private static Step<Wallets> asPrecondition(Answer answer) {
+        boolean isChanged =
+                answer instanceof Rejected rejected
+                        && rejected.rejection().number()
+                                == WalletRejection.VERSION_MISMATCH.number();
+        return new Done<>(isChanged ? CHANGED : answer);
+    }
+
+    private Verb.Intent<Wallets> intent() {
+        return new Verb.Intent<>(route(), command, Optional.empty(), Optional.of(first -> this));
     }
 
     private Route route() {

@@ -43,7 +43,7 @@ public final class WalletEndpoints {
             String path,
             String summary,
             List<Field<?>> fields,
-            Verb.Submit<Wallets> verb) {
+            Verb.Single<Wallets> verb) {
         return new Endpoint<>(
                 number,
                 method,
