@@ -135,6 +135,7 @@ class FeatureContractTest {
                     "CreditDecided",
                     "GroupEnded",
                     "GroupHeard",
+                    "SeasonClosed",
                     "TransferEnded",
                     "TransferReserved");
 

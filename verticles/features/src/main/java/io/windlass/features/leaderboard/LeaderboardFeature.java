@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard;
 
+import io.windlass.features.leaderboard.api.BoardEndpoints;
 import io.windlass.features.leaderboard.api.LeaderboardEndpoints;
 import io.windlass.features.leaderboard.api.LeaderboardGlossary;
 import io.windlass.features.leaderboard.api.LeaderboardPacked;
@@ -11,11 +12,16 @@ import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.SpreadNames;
+import io.windlass.features.leaderboard.core.Winners;
 import io.windlass.features.leaderboard.resp.SortedSetCommands;
 import io.windlass.features.leaderboard.spread.FinalStandings;
+import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.FinalFile;
 import io.windlass.kernel.field.Glossary;
@@ -31,7 +37,6 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Declares the tables, messages and endpoints of leaderboards. */
@@ -69,9 +74,9 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
 
     @Override
     public AccessRules access() {
-        return AccessRules.of("leaderboards", "id")
+        return AccessRules.of("leaderboards", "id", "prefix")
                 .forUser("user", 205, 206, 207, 209)
-                .forUser(AccessRules.ANY_USER, 204, 210);
+                .forUser(AccessRules.ANY_USER, 204, 210, 213, 214);
     }
 
     @Override
@@ -86,7 +91,9 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
 
     @Override
     public List<MessageType<Command<Leaderboards>>> commands() {
-        return MessageTypes.of(LeaderboardCommand.class);
+        List<MessageType<Command<Leaderboards>>> own = MessageTypes.of(LeaderboardCommand.class);
+        return Stream.concat(own.stream(), Stream.of(BoardEndpoints.CONDITIONS.command(own)))
+                .toList();
     }
 
     @Override
@@ -101,17 +108,39 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
 
     @Override
     public List<Endpoint<Leaderboards>> endpoints() {
-        return Stream.of(LeaderboardEndpoints.ALL, RankEndpoints.ALL, RevocationEndpoints.ALL)
+        return Stream.of(
+                        LeaderboardEndpoints.ALL,
+                        RankEndpoints.ALL,
+                        RevocationEndpoints.ALL,
+                        BoardEndpoints.ALL)
                 .flatMap(List::stream)
                 .toList();
     }
 
     @Override
     public List<Command<Leaderboards>> due(Leaderboards committed, long nowNanos) {
-        return Stream.concat(
-                        committed.ends().due(nowNanos).stream(),
-                        committed.tombstones().due(tombstonesKept).stream())
+        return Stream.of(
+                        committed.ends().due(nowNanos),
+                        committed.tombstones().due(tombstonesKept),
+                        committed.winners().due(nowNanos),
+                        committed.remains().due())
+                .flatMap(List::stream)
                 .toList();
+    }
+
+    @Override
+    public List<Errand<Leaderboards>> errands(Leaderboards committed) {
+        return committed.winners().errands();
+    }
+
+    @Override
+    public List<Effect<Leaderboards>> effects(Leaderboards committed, long nowNanos) {
+        return committed.winners().effects(nowNanos);
+    }
+
+    @Override
+    public List<String> webhookEvents() {
+        return List.of(Winners.SEASON_ENDED);
     }
 
     @Override
@@ -119,6 +148,7 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
         return committed
                 .closed()
                 .changedAfter(after)
+                .filter(season -> !committed.leaderboard(season.leaderboard()).isDeleted())
                 .map(season -> new FinalStandings(committed, season));
     }
 
@@ -129,20 +159,17 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
 
     @Override
     public long sharedNumber(Leaderboards committed) {
-        return committed.spreadCount() + SpreadNames.FIRST;
+        return committed.lifecycle().spreadCount() + SpreadNames.FIRST;
     }
 
     @Override
     public SharedTable shared(Leaderboards committed) {
-        return new SpreadNames(
-                committed.spread(0).stream()
-                        .map(one -> Leaderboards.name(one.tenant(), one.id()))
-                        .collect(Collectors.toUnmodifiableSet()));
+        return committed.lifecycle().spreadNames();
     }
 
     @Override
     public List<Command<Leaderboards>> sharedChanges(Leaderboards committed, long after) {
-        return List.copyOf(committed.spread(Math.max(0, after - SpreadNames.FIRST)));
+        return committed.lifecycle().spreadChanges(Math.max(0, after - SpreadNames.FIRST));
     }
 
     @Override
@@ -156,8 +183,11 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
     }
 
     @Override
-    public List<LeaderboardRejection> rejections() {
-        return List.of(LeaderboardRejection.values());
+    public List<? extends Rejection> rejections() {
+        return Stream.<Rejection>concat(
+                        Stream.of(LeaderboardRejection.values()),
+                        Stream.of(Preconditions.Refusal.values()))
+                .toList();
     }
 
     @Override

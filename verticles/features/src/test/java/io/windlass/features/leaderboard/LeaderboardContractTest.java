@@ -18,9 +18,9 @@ class LeaderboardContractTest {
         FeatureContract.check(feature, seed, 200);
     }
 
-    @Seeds(30)
+    @Seeds(12)
     void anEventThatHasLeftMemoryIsRecalled(long seed) {
-        assertTrue(FeatureContract.checkAgeing(feature, seed, 1_000) > 1, "nothing has left");
+        assertTrue(FeatureContract.checkAgeing(feature, seed, 2_500) > 1, "nothing has left");
     }
 
     @Test
@@ -31,7 +31,9 @@ class LeaderboardContractTest {
 
     @Test
     void aRunMeetsAllThereIs() {
-        assertEquals(Set.of(), FeatureContract.eventsNotMet(feature, 1, 2_000));
-        assertEquals(Set.of(), FeatureContract.answersNotMet(feature, 1, 2_000));
+        // Only an upgrade logs that one; SeasonTest has it.
+        assertEquals(
+                Set.of(), FeatureContract.eventsNotMet(feature, 20, 2_000, "SeasonClosed"::equals));
+        assertEquals(Set.of(), FeatureContract.answersNotMet(feature, 20, 2_000));
     }
 }

@@ -10,6 +10,7 @@ import io.windlass.features.leaderboard.core.OpenLeaderboard;
 import io.windlass.features.leaderboard.core.Operator;
 import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.Points;
+import io.windlass.features.leaderboard.core.Profile;
 import io.windlass.features.leaderboard.core.RankedBy;
 import io.windlass.features.leaderboard.core.RemoveMembers;
 import io.windlass.features.leaderboard.core.ReportScore;
@@ -93,7 +94,7 @@ class LeaderboardProperties {
             if (tie == Tie.FIRST || !isLevel) {
                 rank = tie == Tie.DENSE ? rank + 1 : i + 1;
             }
-            entries.add(new Entry(rank, one.user, one.points));
+            entries.add(new Entry(rank, one.user, one.points, Profile.NONE));
         }
         return entries;
     }

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.kernel.feature.contract.CalledFeature;
+import io.windlass.kernel.feature.contract.LiveRun;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -54,5 +56,15 @@ class SeasonTest {
 
     private static void has(String answer, String text) {
         assertTrue(answer.contains(text), () -> answer + " lacks " + text);
+    }
+
+    @Test
+    void duringAnUpgradeASeasonEndsWithTheOldEvent() {
+        boards.live().fallBack(true);
+        boards.pass(Duration.ofDays(1));
+
+        List<LiveRun.Entry> log = boards.live().log();
+        assertTrue(log.stream().anyMatch(entry -> entry.type() == 0x0285));
+        has(boards.call(BOARD, "id", "chess"), "\"season\":3,\"total\":0");
     }
 }

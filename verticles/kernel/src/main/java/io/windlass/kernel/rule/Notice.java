@@ -19,5 +19,14 @@ public record Notice(int tenant, String key, Document data, Optional<Score> scor
      * @param member the member
      * @param value the score; empty if the member was removed
      */
-    public record Score(String set, String member, Optional<Long> value) {}
+    public record Score(String set, String member, Optional<Long> value) {
+        /** The removal of a whole set. No member has an empty name. */
+        public static Score drop(String set) {
+            return new Score(set, "", Optional.empty());
+        }
+
+        public boolean isDrop() {
+            return member.isEmpty();
+        }
+    }
 }

@@ -38,6 +38,11 @@ public final class RedisSets implements SortedSets {
             return members
             """;
 
+    /** The same for a set whose lowest score is first. */
+    private static final String ASCENDING_STRETCH =
+            STRETCH.replace("ZREV", "Z")
+                    .replace("'(' .. members[2], '+inf'", "'-inf', '(' .. members[2]");
+
     private final RedisClient client;
     private final int partitions;
 
@@ -58,18 +63,31 @@ public final class RedisSets implements SortedSets {
 
     @Override
     public void read(
-            int tenant, String set, long place, int count, Consumer<Optional<Stretch>> onRead) {
+            int tenant,
+            String set,
+            boolean isAscending,
+            long place,
+            int count,
+            Consumer<Optional<Stretch>> onRead) {
         if (count == 0) {
             onRead.accept(Optional.of(new Stretch(place, 0, List.of())));
             return;
         }
-        send(stretch(tenant, set).arg(place).arg(count - 1), RedisSets::stretch, onRead);
+        send(
+                stretch(tenant, set, isAscending).arg(place).arg(count - 1),
+                RedisSets::stretch,
+                onRead);
     }
 
     @Override
     public void around(
-            int tenant, String set, String member, int each, Consumer<Optional<Stretch>> onRead) {
-        Request request = stretch(tenant, set).arg(each).arg(each).arg(member);
+            int tenant,
+            String set,
+            boolean isAscending,
+            String member,
+            int each,
+            Consumer<Optional<Stretch>> onRead) {
+        Request request = stretch(tenant, set, isAscending).arg(each).arg(each).arg(member);
         send(request, RedisSets::stretch, onRead);
     }
 
@@ -84,9 +102,9 @@ public final class RedisSets implements SortedSets {
         send(request, scores -> found(members, scores), onFound);
     }
 
-    private Request stretch(int tenant, String set) {
+    private Request stretch(int tenant, String set, boolean isAscending) {
         return Request.cmd(Command.EVAL)
-                .arg(STRETCH)
+                .arg(isAscending ? ASCENDING_STRETCH : STRETCH)
                 .arg(1)
                 .arg(client.settings().key(tenant, set));
     }

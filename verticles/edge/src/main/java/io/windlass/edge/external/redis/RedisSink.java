@@ -219,6 +219,9 @@ public final class RedisSink implements EventSink {
 
     private Request command(Told told) {
         Notice.Score score = score(told);
+        if (score.isDrop()) {
+            return Request.cmd(Command.UNLINK).arg(key(told));
+        }
         return score.value().isPresent()
                 ? Request.cmd(Command.ZADD)
                         .arg(key(told))

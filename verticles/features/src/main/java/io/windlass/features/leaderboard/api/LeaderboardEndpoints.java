@@ -1,14 +1,16 @@
 package io.windlass.features.leaderboard.api;
 
+import io.windlass.features.leaderboard.core.BoardCommand;
 import io.windlass.features.leaderboard.core.Leaderboard;
 import io.windlass.features.leaderboard.core.Leaderboard.Rules;
-import io.windlass.features.leaderboard.core.LeaderboardCommand;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.OpenLeaderboard;
 import io.windlass.features.leaderboard.core.Operator;
 import io.windlass.features.leaderboard.core.Player;
+import io.windlass.features.leaderboard.core.PlayerCommand;
+import io.windlass.features.leaderboard.core.Profile;
 import io.windlass.features.leaderboard.core.RankedBy;
 import io.windlass.features.leaderboard.core.ReportEvent;
 import io.windlass.features.leaderboard.core.ReportScore;
@@ -40,7 +42,9 @@ public final class LeaderboardEndpoints {
                     LeaderboardFields.SCORE,
                     LeaderboardFields.DELTA,
                     LeaderboardFields.SUBSCORE,
-                    LeaderboardFields.EVENT_ID);
+                    LeaderboardFields.EVENT_ID,
+                    LeaderboardFields.NAME,
+                    LeaderboardFields.METADATA);
 
     private static final Verb.Submit<Leaderboards> REPORT =
             new Verb.Submit<>(LeaderboardResults.SCORED, LeaderboardEndpoints::readReport);
@@ -70,7 +74,9 @@ public final class LeaderboardEndpoints {
                                     LeaderboardFields.TIE,
                                     LeaderboardFields.RESET,
                                     LeaderboardFields.PARTITION,
-                                    LeaderboardFields.BACKEND),
+                                    LeaderboardFields.BACKEND,
+                                    LeaderboardFields.ORDER,
+                                    LeaderboardFields.TIME_ZONE),
                             Optional.empty(),
                             new Verb.Prepare<>(
                                     LeaderboardResults.LEADERBOARD,
@@ -106,10 +112,7 @@ public final class LeaderboardEndpoints {
         Tie usual = by == RankedBy.PARTITION ? Rules.USUAL.tie() : Tie.SHARED;
         Tie tie = request.find(LeaderboardFields.TIE).orElse(usual);
         if (by != RankedBy.PARTITION && tie != Tie.SHARED) {
-            return Read.bad(
-                    FieldType.INVALID_FIELD,
-                    LeaderboardFields.TIE.name(),
-                    "partition hash and backend redis need tie shared");
+            return new Read.Bad<>(LeaderboardFields.TIE_NOT_SHARED);
         }
         Operator operator = request.find(LeaderboardFields.OPERATOR).orElse(Rules.USUAL.operator());
         OpenLeaderboard command =
@@ -119,14 +122,25 @@ public final class LeaderboardEndpoints {
                         isSpread ? OpenLeaderboard.NEXT : 0,
                         id,
                         request.find(LeaderboardFields.RESET).orElse(""));
+        BoardCommand.CreateLeaderboard creation =
+                new BoardCommand.CreateLeaderboard(
+                        command,
+                        request.find(LeaderboardFields.ORDER).orElse(false),
+                        request.find(LeaderboardFields.TIME_ZONE)
+                                .orElse(LeaderboardFields.USUAL_ZONE));
         Route home = Route.of(tenant, id);
         return Read.good(
                 new Verb.Preparation<>(
-                        new Verb.Inquiry<>(home, (state, now) -> mayOpen(state, command)),
-                        () -> new Verb.Intent<>(isSpread ? Route.shared(tenant) : home, command)));
+                        new Verb.Inquiry<>(home, (state, now) -> mayOpen(state, creation)),
+                        () ->
+                                new Verb.Intent<>(
+                                        isSpread ? Route.shared(tenant) : home,
+                                        creation.inOldestFormat())));
     }
 
-    private static Finding<Leaderboards> mayOpen(Leaderboards state, OpenLeaderboard command) {
+    private static Finding<Leaderboards> mayOpen(
+            Leaderboards state, BoardCommand.CreateLeaderboard creation) {
+        OpenLeaderboard command = creation.opening();
         if (command.rules().isOutside() && !state.sets().isThere()) {
             return new Finding.Found<>(Answer.rejected(LeaderboardRejection.BACKEND_MISSING));
         }
@@ -135,7 +149,13 @@ public final class LeaderboardEndpoints {
                         .filter(existing -> command.rules().isSpread())
                         .filter(existing -> !existing.rules().isSpread());
         return new Finding.Found<>(
-                taken.map(existing -> command.differences(state, existing))
+                taken.map(
+                                existing ->
+                                        command.differences(
+                                                state,
+                                                existing,
+                                                creation.isAscending(),
+                                                creation.zone()))
                         .map(
                                 differs ->
                                         Answer.rejected(
@@ -162,12 +182,18 @@ public final class LeaderboardEndpoints {
                         delta.or(() -> score).orElseThrow(),
                         request.find(LeaderboardFields.SUBSCORE));
         ReportScore command = new ReportScore(player, report, SpreadNames.has(request));
+        Route route = SpreadNames.routeOf(request, player.user());
+        Optional<CommandId> id = request.find(LeaderboardFields.EVENT_ID).map(CommandId::of);
+        Optional<String> name = request.find(LeaderboardFields.NAME);
+        Optional<List<Profile.Text>> metadata = request.find(LeaderboardFields.METADATA);
+        if (name.isPresent() || metadata.isPresent()) {
+            return Read.good(
+                    new Verb.Intent<>(
+                            route,
+                            PlayerCommand.report(command, id, new Profile.Change(name, metadata))));
+        }
         return Read.good(
                 new Verb.Intent<>(
-                        SpreadNames.routeOf(request, player.user()),
-                        request.find(LeaderboardFields.EVENT_ID)
-                                .<LeaderboardCommand>map(
-                                        id -> new ReportEvent(CommandId.of(id), command))
-                                .orElse(command)));
+                        route, id.isPresent() ? new ReportEvent(id.get(), command) : command));
     }
 }

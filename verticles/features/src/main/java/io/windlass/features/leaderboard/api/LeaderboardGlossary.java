@@ -17,12 +17,18 @@ public final class LeaderboardGlossary {
                     returns the first answer.
                     from: The log position of the first score to revoke.
                     id: The name of the leaderboard.
+                    leaderboards: The leaderboards, by id.
                     lost_score: The user's score before the revocation.
+                    metadata: Application-defined strings of the score; null clears them.
+                    name: The name of the user, for all seasons; null clears it.
+                    next_reset_at: The time when the season ends; null for never.
                     opened_at: The time when the leaderboard was opened.
                     operator: The effect of a report: add, keep the best, set or subtract.
+                    order: Whether the highest score wins (desc) or the lowest (asc).
                     partition: Whether members are in a single partition or hashed over all.
                     percentile: The percentage of the other users who rank below this user.
                     position: The position of the event in the log.
+                    prefix: The start of the ids.
                     rank: The rank, counted from 1.
                     reason: The reason for the revocation, for the audit trail.
                     reset: The times at which a new season begins, as a cron expression; null for \
@@ -34,6 +40,7 @@ public final class LeaderboardGlossary {
                     seasons: The seasons, newest first.
                     subscore: A second number that breaks ties.
                     tie: The ranks of ties: first (1 2 3 4), shared (1 2 2 4) or dense (1 2 2 3).
+                    time_zone: The time zone of reset; null for UTC.
                     top: The best entries.
                     total: The number of users with a score.
                     user: The id of the user.

@@ -68,7 +68,8 @@ public final class LeaderboardPacked {
         long number = handle & NUMBER_MASK;
         return number == 0 || number > state.count()
                 ? Optional.empty()
-                : Optional.of(state.leaderboard(number)).filter(row -> row.tenant() == tenant);
+                : Optional.of(state.leaderboard(number))
+                        .filter(row -> row.tenant() == tenant && !row.isDeleted());
     }
 
     /** All error codes, sorted by name. */

@@ -6,6 +6,7 @@ import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Result.Member;
 import io.windlass.kernel.field.Shapes;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The bodies of answers, each declared once; {@code LeaderboardDocuments} writes them. */
 final class LeaderboardResults {
@@ -20,7 +21,10 @@ final class LeaderboardResults {
     private static final Member TOTAL = Member.of("total", Shapes.whole(0, 2));
     private static final Member NEXT_CURSOR =
             Member.of("next_cursor", Shapes.text("^[0-9]+$", "10")).orNull();
-    private static final Result ENTRY = Result.of(RANK, USER, SCORE, SUBSCORE);
+    private static final Member NAME = Member.of("name", Shapes.text("Ann")).usually();
+    private static final Member METADATA =
+            Member.of("metadata", Shapes.members(LeaderboardFields.METADATA.example())).usually();
+    private static final Result ENTRY = Result.of(RANK, USER, SCORE, SUBSCORE, NAME, METADATA);
 
     static final Result LEADERBOARD =
             Result.of(
@@ -28,7 +32,37 @@ final class LeaderboardResults {
                     Member.of(LeaderboardFields.OPERATOR),
                     Member.of(LeaderboardFields.TIE),
                     Member.of("reset", Shapes.text("0 0 1 * *")).orNull(),
-                    Member.of("opened_at", Shapes.time()));
+                    Member.of("opened_at", Shapes.time()),
+                    Member.of(LeaderboardFields.ORDER),
+                    Member.of("time_zone", Shapes.text("UTC")),
+                    Member.of(LeaderboardFields.PARTITION),
+                    Member.of(LeaderboardFields.BACKEND));
+
+    private static final Result LISTED =
+            Result.of(
+                    Stream.concat(
+                                    LEADERBOARD.members().stream(),
+                                    Stream.of(
+                                            SEASON,
+                                            TOTAL,
+                                            Member.of("next_reset_at", Shapes.time()).orNull()))
+                            .toArray(Member[]::new));
+
+    static final Result LEADERBOARDS =
+            Result.of(
+                    Member.of("leaderboards", Shapes.list(LISTED)),
+                    Member.of("next_cursor", Shapes.text("chess")).orNull());
+
+    static final Result DELETED = Result.of(ID);
+
+    static final Result REMOVED = Result.of(USER);
+
+    static final Result ENDED =
+            Result.of(
+                    ID,
+                    SEASON,
+                    Member.of("began_at", Shapes.time()),
+                    Member.of("ended_at", Shapes.time()));
 
     static final Result SCORED =
             Result.of(
@@ -78,7 +112,14 @@ final class LeaderboardResults {
             Result.of(ID, SEASON, TOTAL, Member.of("entries", Shapes.list(ENTRY)), NEXT_CURSOR);
 
     static final Result STANDING =
-            Result.of(RANK, USER, SCORE, SUBSCORE, Member.of("percentile", Shapes.whole(0, 50)));
+            Result.of(
+                    RANK,
+                    USER,
+                    SCORE,
+                    SUBSCORE,
+                    NAME,
+                    METADATA,
+                    Member.of("percentile", Shapes.whole(0, 50)));
 
     static final Result ENTRIES = Result.of(Member.of("entries", Shapes.list(ENTRY)));
 
@@ -93,7 +134,8 @@ final class LeaderboardResults {
     static final List<Result> MESSAGES =
             List.of(
                     Result.of(op("top"), Member.of("entries", Shapes.list(ENTRY))),
-                    Result.of(op("rank"), USER, RANK.orNull(), SCORE.orNull()),
+                    Result.of(op("rank"), USER, RANK.orNull(), SCORE.orNull(), NAME, METADATA),
+                    Result.of(op("deleted")),
                     Result.of(op("overtaken"), Member.of("by", Shapes.text(ANY, "u9")), RANK));
 
     static final List<Answer.Success> DONE_OR_CREATED =

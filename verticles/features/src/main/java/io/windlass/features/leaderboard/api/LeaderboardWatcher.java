@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Notifies one client when the top ten change, a user's rank changes, or that user is overtaken.
- * Used on the partition's loop.
+ * Notifies one client when the top ten change, a user's rank changes, that user is overtaken, or
+ * the leaderboard is deleted. Used on the partition's loop.
  */
 final class LeaderboardWatcher implements Watcher<Leaderboards> {
     private final Id128 leaderboard;
@@ -22,7 +22,11 @@ final class LeaderboardWatcher implements Watcher<Leaderboards> {
     private Optional<Document> top = Optional.empty();
     private Optional<Standing> standing = Optional.empty();
     private long changes;
-    private long season;
+
+    /** The leaderboard as last seen; empty at first, and while it is deleted. */
+    private Optional<Leaderboard> seen = Optional.empty();
+
+    private boolean isFirst = true;
 
     /** Creates a watcher of the top ten and, if present, of the rank of {@code player}. */
     LeaderboardWatcher(Id128 leaderboard, Optional<Player> player) {
@@ -32,24 +36,37 @@ final class LeaderboardWatcher implements Watcher<Leaderboards> {
 
     @Override
     public List<Document> news(Leaderboards committed) {
-        Leaderboard row = committed.find(leaderboard).orElseThrow();
-        LeaderboardView view = committed.view();
+        Optional<Leaderboard> found =
+                committed.find(leaderboard).filter(row -> row.rules().isRankedHere());
+        List<Document> news = new ArrayList<>();
+        if (isFirst
+                ? found.isEmpty()
+                : seen.isPresent()
+                        && !found.map(Leaderboard::number).equals(seen.map(Leaderboard::number))) {
+            news.add(out -> out.text("op", "deleted"));
+            top = Optional.empty();
+        }
+        isFirst = false;
+        found.ifPresent(row -> look(committed.view(), row, news));
+        seen = found;
+        return news;
+    }
+
+    private void look(LeaderboardView view, Leaderboard row, List<Document> news) {
         long now = view.changes(row);
-        if (now == changes && row.season() == season) {
-            return List.of();
+        boolean isSameSeason = seen.isPresent() && seen.get().season() == row.season();
+        if (now == changes && isSameSeason && seen.get().rules().equals(row.rules())) {
+            return;
         }
         // A new season must not be reported as being overtaken.
-        standing = row.season() == season ? standing : Optional.empty();
+        standing = isSameSeason ? standing : Optional.empty();
         changes = now;
-        season = row.season();
-        List<Document> news = new ArrayList<>();
         Document newTop = view.top(row).message();
         if (!top.equals(Optional.of(newTop))) {
             top = Optional.of(newTop);
             news.add(newTop);
         }
         player.ifPresent(who -> look(view, row, who, news));
-        return news;
     }
 
     private void look(LeaderboardView view, Leaderboard row, Player who, List<Document> news) {
@@ -57,7 +74,8 @@ final class LeaderboardWatcher implements Watcher<Leaderboards> {
         standing = view.standing(row, row.member(who));
         boolean isSame =
                 before.map(Standing::rank).equals(standing.map(Standing::rank))
-                        && before.map(Standing::points).equals(standing.map(Standing::points));
+                        && before.map(Standing::points).equals(standing.map(Standing::points))
+                        && before.map(Standing::profile).equals(standing.map(Standing::profile));
         if (isSame) {
             return;
         }
@@ -81,6 +99,7 @@ final class LeaderboardWatcher implements Watcher<Leaderboards> {
             if (standing.isPresent()) {
                 out.number("rank", standing.get().rank());
                 out.number("score", standing.get().points().first());
+                standing.get().profile().write(out);
             } else {
                 out.absent("rank");
                 out.absent("score");

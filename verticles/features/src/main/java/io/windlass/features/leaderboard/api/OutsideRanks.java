@@ -8,8 +8,8 @@ import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Points;
+import io.windlass.features.leaderboard.core.Profile;
 import io.windlass.features.leaderboard.core.Season;
-import io.windlass.features.leaderboard.spread.SpreadOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
@@ -41,7 +41,7 @@ final class OutsideRanks {
      *
      * @param set the name of the season's sorted set in the engine
      */
-    record Asked(Request request, SortedSets sets, String set, Header header) {
+    record Asked(Request request, SortedSets sets, String set, boolean isAscending, Header header) {
         static Asked of(Request request, Leaderboards state, Leaderboard leaderboard) {
             String id = request.get(LeaderboardFields.ID);
             Season season = state.season(leaderboard.season());
@@ -49,11 +49,12 @@ final class OutsideRanks {
                     request,
                     state.sets(),
                     LeaderboardDocuments.set(id, season),
+                    leaderboard.isAscending(),
                     Header.of(state, leaderboard));
         }
 
         private void around(String user, int each, Consumer<Optional<Stretch>> onRead) {
-            sets.around(request.tenant(), set, user, each, onRead);
+            sets.around(request.tenant(), set, isAscending, user, each, onRead);
         }
     }
 
@@ -62,7 +63,14 @@ final class OutsideRanks {
         int from = asked.request.number(LeaderboardFields.CURSOR, 0);
         Header header = asked.header;
         return later(
-                onRead -> asked.sets.read(asked.request.tenant(), asked.set, from, limit, onRead),
+                onRead ->
+                        asked.sets.read(
+                                asked.request.tenant(),
+                                asked.set,
+                                asked.isAscending,
+                                from,
+                                limit,
+                                onRead),
                 (Stretch read) -> {
                     int next = from + read.members().size();
                     boolean isLast = next >= header.total();
@@ -101,6 +109,7 @@ final class OutsideRanks {
                         asked.sets.read(
                                 request.tenant(),
                                 asked.set,
+                                asked.isAscending,
                                 0,
                                 top,
                                 highest -> {
@@ -130,7 +139,7 @@ final class OutsideRanks {
                 onRead -> asked.sets.find(asked.request.tenant(), asked.set, users, onRead),
                 (List<Member> members) -> {
                     List<Entry> entries = members.stream().map(one -> entry(0, one)).toList();
-                    List<Entry> ranked = SpreadOrder.fromTheTop(entries);
+                    List<Entry> ranked = Entry.fromTheTop(entries, asked.isAscending);
                     return Answer.done(
                             out -> out.list("entries", LeaderboardDocuments.entries(ranked)));
                 });
@@ -171,6 +180,6 @@ final class OutsideRanks {
 
     /** The engine has no sub-scores. */
     private static Entry entry(long rank, Member member) {
-        return new Entry(rank, member.name(), new Points(member.score(), 0));
+        return new Entry(rank, member.name(), new Points(member.score(), 0), Profile.NONE);
     }
 }

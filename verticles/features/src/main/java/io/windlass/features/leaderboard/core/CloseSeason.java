@@ -5,6 +5,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Width;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
 
 /**
  * Ends an expired season and starts the next one. Only the node sends this command, possibly more
@@ -25,7 +26,13 @@ record CloseSeason(@Width(4) long leaderboard, @Width(4) long season)
                         && row.endsAtNanos() <= moment.timeNanos()
                         && state.hasRoomForSeason();
         return isDue
-                ? Outcome.logged(new SeasonClosed(this))
+                ? Outcome.preferring(
+                        new BoardEvent.SeasonEnded(
+                                leaderboard,
+                                season,
+                                state.lifecycle().nextEnd(row, moment),
+                                Optional.empty()),
+                        new SeasonClosed(this))
                 : Outcome.answered(Answer.done(out -> {}));
     }
 }

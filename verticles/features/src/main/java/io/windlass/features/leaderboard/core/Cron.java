@@ -1,21 +1,29 @@
 package io.windlass.features.leaderboard.core;
 
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.zone.ZoneRules;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A cron schedule in UTC (POSIX, crontab, "INPUT FILES"): minute, hour, day, month, weekday. Each
- * field is {@code *} or a comma-separated list of numbers, ranges and steps. If day and weekday are
- * both restricted, either may match.
+ * A cron schedule (POSIX, crontab, "INPUT FILES"): minute, hour, day, month, weekday. Each field is
+ * {@code *} or a comma-separated list of numbers, ranges and steps. If day and weekday are both
+ * restricted, either may match.
  *
  * @param minutes a bit set of the matching values, as are the other four fields
  * @param weekdays bit 0 is Sunday
  * @param isEitherDay whether day and weekday are both restricted
  */
 record Cron(long minutes, long hours, long days, long months, long weekdays, boolean isEitherDay) {
+    /** The default time zone. */
+    static final String UTC = "UTC";
+
     /** The 29th of February may be eight years away. */
     private static final int DAYS_MAX = 8 * 366;
 
@@ -42,7 +50,51 @@ record Cron(long minutes, long hours, long days, long months, long weekdays, boo
         return cron.after(0).isPresent() ? Optional.of(cron) : Optional.empty();
     }
 
-    /** Returns the first matching time after {@code epochNanos}, in epoch nanoseconds, if any. */
+    /** Looks up a time zone by name. */
+    static Optional<ZoneId> zone(String name) {
+        try {
+            return Optional.of(ZoneId.of(name));
+        } catch (DateTimeException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * The end of a season that is under way at {@code nowNanos}, or {@link Leaderboard#NEVER}. The
+     * rules of zones differ between JDKs, so an event that needs another zone than UTC holds the
+     * result. A leader whose JDK lacks the zone schedules no end.
+     */
+    static long end(String reset, String zone, long nowNanos) {
+        return read(reset)
+                .flatMap(cron -> zone(zone).map(known -> cron.after(nowNanos, known.getRules())))
+                .orElse(OptionalLong.empty())
+                .orElse(Leaderboard.NEVER);
+    }
+
+    /**
+     * A local time that occurs twice counts the first time; a skipped one, when the clocks jump.
+     */
+    private OptionalLong after(long epochNanos, ZoneRules rules) {
+        long offset = rules.getOffset(Instant.ofEpochSecond(0, epochNanos)).getTotalSeconds();
+        for (OptionalLong local = after(epochNanos + offset * NANOS_PER_SECOND);
+                local.isPresent();
+                local = after(local.getAsLong())) {
+            LocalDateTime time =
+                    LocalDateTime.ofEpochSecond(
+                            local.getAsLong() / NANOS_PER_SECOND, 0, ZoneOffset.UTC);
+            List<ZoneOffset> offsets = rules.getValidOffsets(time);
+            long second =
+                    offsets.isEmpty()
+                            ? rules.getTransition(time).toEpochSecond()
+                            : time.toEpochSecond(offsets.get(0));
+            if (second * NANOS_PER_SECOND > epochNanos) {
+                return OptionalLong.of(second * NANOS_PER_SECOND);
+            }
+        }
+        return OptionalLong.empty();
+    }
+
+    /** Returns the first match in UTC after {@code epochNanos}, in epoch nanoseconds, if any. */
     OptionalLong after(long epochNanos) {
         LocalDateTime from =
                 LocalDateTime.ofEpochSecond(epochNanos / NANOS_PER_SECOND, 0, ZoneOffset.UTC)

@@ -9,8 +9,9 @@ import io.windlass.kernel.table.RowType;
  * The row of a leaderboard.
  *
  * <pre>
- *   0 number   1 tenant 32 | ranked by 8 | operator 8 | tie 8   2 opened at nanos   3 id reference
- *   4 season   5 season ends at nanos   6 reset reference   7 revoked at sequence
+ *   0 number   1 tenant 32 | flags 8 | ranked by 8 | operator 8 | tie 8   2 opened at nanos
+ *   3 id reference   4 season   5 season ends at nanos   6 reset reference
+ *   7 revoked at sequence
  * </pre>
  *
  * @param number its number within the partition, from 1
@@ -22,6 +23,7 @@ import io.windlass.kernel.table.RowType;
  * @param endsAtNanos when that season ends, or {@link #NEVER}
  * @param resetReference its cron expression in the byte store, or 0
  * @param revokedAt the sequence of the latest revocation, or 0
+ * @param flags {@link #ASCENDING} and others, which only format 3 sets
  */
 public record Leaderboard(
         long number,
@@ -32,12 +34,25 @@ public record Leaderboard(
         long season,
         long endsAtNanos,
         long resetReference,
-        long revokedAt) {
+        long revokedAt,
+        int flags) {
     /** The end time of an open-ended season. */
     public static final long NEVER = 0;
 
     /** The word of the row that holds its season. */
     static final int SEASON = 4;
+
+    /** The word of the row that holds its rules and flags. */
+    static final int RULES = 1;
+
+    /** The lowest score wins. */
+    static final int ASCENDING = 1;
+
+    /** The row stays, because events and handles name it by its number. */
+    static final int DELETED = 2;
+
+    /** A deleted leaderboard had the same id. */
+    static final int RECREATED = 4;
 
     static final RowType<Leaderboard> ROWS = new Layout();
 
@@ -79,10 +94,11 @@ public record Leaderboard(
                 otherSeason,
                 otherEndNanos,
                 resetReference,
-                revokedAt);
+                revokedAt,
+                flags);
     }
 
-    /** Returns a copy with other rules; used when the leaderboard becomes spread. */
+    /** Returns a copy with other rules. */
     Leaderboard with(Rules others) {
         return new Leaderboard(
                 number,
@@ -93,7 +109,8 @@ public record Leaderboard(
                 season,
                 endsAtNanos,
                 resetReference,
-                revokedAt);
+                revokedAt,
+                flags);
     }
 
     /** Returns a copy whose latest revocation is at {@code sequence}. */
@@ -107,7 +124,57 @@ public record Leaderboard(
                 season,
                 endsAtNanos,
                 resetReference,
-                sequence);
+                sequence,
+                flags);
+    }
+
+    /** Returns a copy with another schedule. */
+    Leaderboard resetting(long reference, long endNanos) {
+        return new Leaderboard(
+                number,
+                tenant,
+                rules,
+                openedAtNanos,
+                idReference,
+                season,
+                endNanos,
+                reference,
+                revokedAt,
+                flags);
+    }
+
+    /** Returns a deleted copy, whose season never ends. */
+    Leaderboard deleted() {
+        return new Leaderboard(
+                number,
+                tenant,
+                rules,
+                openedAtNanos,
+                idReference,
+                season,
+                NEVER,
+                resetReference,
+                revokedAt,
+                flags | DELETED);
+    }
+
+    /** Whether the lowest score wins. */
+    public boolean isAscending() {
+        return (flags & ASCENDING) != 0;
+    }
+
+    public boolean isDeleted() {
+        return (flags & DELETED) != 0;
+    }
+
+    /** Extracts the flags from the {@link #RULES} word. */
+    static int flags(long word) {
+        return (int) word >>> FLAGS_SHIFT;
+    }
+
+    /** The scope of a player's event ids: all seasons, but no earlier leaderboard with this id. */
+    static Id128 eventScope(Id128 player, long number, int flags) {
+        return (flags & RECREATED) == 0 ? player : member(player, number);
     }
 
     /** The key of a player in the season. */
@@ -121,6 +188,7 @@ public record Leaderboard(
     }
 
     private static final int BY_SHIFT = 16;
+    private static final int FLAGS_SHIFT = 24;
 
     private static final class Layout implements NumberedRowType<Leaderboard> {
         @Override
@@ -138,6 +206,7 @@ public record Leaderboard(
             words[at] = row.number;
             words[at + 1] =
                     Integer.toUnsignedLong(row.tenant) << 32
+                            | (long) row.flags << FLAGS_SHIFT
                             | (long) row.rules.by.code() << BY_SHIFT
                             | row.rules.operator.code() << 8
                             | row.rules.tie.code();
@@ -166,7 +235,8 @@ public record Leaderboard(
                     words[at + SEASON],
                     words[at + 5],
                     words[at + 6],
-                    words[at + 7]);
+                    words[at + 7],
+                    flags(packed));
         }
     }
 }

@@ -13,7 +13,12 @@ public sealed interface LeaderboardCommand extends RecordCommand<Leaderboards>
                 GuardedChange,
                 CloseSeason,
                 PurgeMembers,
-                RevokeScores {
+                RevokeScores,
+                BoardCommand,
+                BoardCommand.CreateLeaderboard,
+                PlayerCommand,
+                Remains.ClearRemains,
+                WinnersCommand {
     /** A refusal. */
     static Outcome<Leaderboards> refused(LeaderboardRejection rejection) {
         return Outcome.answered(Answer.rejected(rejection));

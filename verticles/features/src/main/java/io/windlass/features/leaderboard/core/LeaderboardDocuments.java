@@ -6,6 +6,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,9 +18,11 @@ public final class LeaderboardDocuments {
 
     private LeaderboardDocuments() {}
 
-    static Document leaderboard(Leaderboards state, Leaderboard row) {
+    /** The settings of a leaderboard. */
+    public static Document leaderboard(Leaderboards state, Leaderboard row) {
         String id = state.idOf(row);
         String reset = state.resetOf(row);
+        String zone = state.lifecycle().zoneOf(row);
         return out -> {
             out.text("id", id);
             out.text("operator", row.rules().operator().word());
@@ -30,7 +33,42 @@ public final class LeaderboardDocuments {
                 out.text("reset", reset);
             }
             out.text("opened_at", Timestamps.format(row.openedAtNanos()));
+            out.text("order", row.isAscending() ? "asc" : "desc");
+            out.text("time_zone", zone);
+            out.text("partition", row.rules().isSpread() ? "hash" : "single");
+            out.text("backend", row.rules().isOutside() ? "redis" : "embedded");
         };
+    }
+
+    /** A season that has ended. */
+    static Document ended(String id, Season season) {
+        return out -> {
+            out.text("id", id);
+            out.number("season", season.ordinal());
+            out.text("began_at", Timestamps.format(season.beganAtNanos()));
+            out.text("ended_at", Timestamps.format(season.endedAtNanos()));
+        };
+    }
+
+    /** The notices that drop the seasons of a deleted leaderboard in external consumers. */
+    public static List<Notice> deleted(Leaderboards state, Leaderboard row) {
+        String id = state.idOf(row);
+        List<Notice> notices = new ArrayList<>();
+        for (Season season : state.seasons(row, Integer.MAX_VALUE)) {
+            Document data =
+                    out -> {
+                        out.text("leaderboard", id);
+                        out.number("season", season.ordinal());
+                        out.flag("deleted", true);
+                    };
+            notices.add(
+                    new Notice(
+                            row.tenant(),
+                            id + "/",
+                            data,
+                            Optional.of(Notice.Score.drop(set(id, season)))));
+        }
+        return notices;
     }
 
     public static Document season(Season season, int total) {
@@ -74,6 +112,7 @@ public final class LeaderboardDocuments {
         return out -> {
             out.number("rank", entry.rank());
             points(out, entry.user(), entry.points());
+            entry.profile().write(out);
         };
     }
 

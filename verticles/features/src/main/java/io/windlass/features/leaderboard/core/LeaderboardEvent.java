@@ -9,4 +9,9 @@ public sealed interface LeaderboardEvent extends Event<Leaderboards>
                 MembersRemoved,
                 MembersPurged,
                 SeasonClosed,
-                ScoresRevoked {}
+                ScoresRevoked,
+                BoardEvent,
+                PlayerCommand.ProfileSet,
+                PlayerCommand.PlayerRemoved,
+                Remains.RemainsCleared,
+                WinnersCommand.WinnersEvent {}

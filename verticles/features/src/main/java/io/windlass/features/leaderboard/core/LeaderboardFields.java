@@ -1,12 +1,18 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.rule.Moment;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,6 +21,15 @@ public final class LeaderboardFields {
     public static final String INVALID_ID = "invalid-id";
     public static final String INVALID_POSITION = "invalid-position";
     static final int LIMIT_MAX = 1_000;
+
+    private static final int RESET_CHARS_MAX = 1_000;
+    private static final int NAME_CHARS_MAX = 64;
+
+    /** The names and values of one score's metadata together, in UTF-8. */
+    private static final int METADATA_BYTES_MAX = 1_024;
+
+    private static final FieldType<Map<String, String>> TEXTS = FieldTypes.texts(16, 512);
+
     private static final FieldType<String> ID_TYPE = FieldTypes.name(INVALID_ID);
     private static final FieldType<Long> SCORE_TYPE =
             FieldTypes.whole(Long.MIN_VALUE, Long.MAX_VALUE);
@@ -28,7 +43,53 @@ public final class LeaderboardFields {
     public static final Field<Tie> TIE =
             Field.optional("tie", FieldTypes.choice(List.of(Tie.values()), Tie::word), "first");
 
-    public static final Field<String> RESET = Field.optional("reset", new ResetType(), "0 0 1 * *");
+    public static final Field<String> RESET =
+            Field.optional(
+                    "reset",
+                    new Clearable<>(LeaderboardFields::reset, "", "string", RESET_CHARS_MAX),
+                    "0 0 1 * *");
+
+    public static final Field<String> TIME_ZONE =
+            Field.optional(
+                    "time_zone",
+                    new Clearable<>(LeaderboardFields::zone, Cron.UTC, "string", 0),
+                    "Europe/Berlin");
+
+    /** The time zone of a leaderboard that names none. */
+    public static final String USUAL_ZONE = Cron.UTC;
+
+    /** Whether the lowest score wins. */
+    public static final Field<Boolean> ORDER =
+            Field.optional(
+                    "order",
+                    FieldTypes.choice(
+                            List.of(false, true), isAscending -> isAscending ? "asc" : "desc"),
+                    "desc");
+
+    public static final Malformed TIE_NOT_SHARED =
+            new Malformed(
+                    FieldType.INVALID_FIELD,
+                    TIE.name(),
+                    "partition hash and backend redis need tie shared");
+
+    public static final Field<String> NAME =
+            Field.optional(
+                    "name",
+                    new Clearable<>(
+                            FieldTypes.words(NAME_CHARS_MAX)::read, "", "string", NAME_CHARS_MAX),
+                    "Ann");
+    public static final Field<List<Profile.Text>> METADATA =
+            Field.optional(
+                    "metadata",
+                    new Clearable<>(LeaderboardFields::metadata, List.of(), "object", 0),
+                    "{\"car\":\"red\"}");
+    public static final Field<String> PREFIX = Field.optionalQuery("prefix", ID_TYPE, "c");
+
+    /** The cursor of the list of leaderboards: the last id of the page before. */
+    public static final Field<String> AFTER = Field.optionalQuery("cursor", ID_TYPE, "a");
+
+    public static final Field<Long> SEASON_PATH =
+            Field.path("season", FieldTypes.digits(1, 1 << 24), "1");
 
     /** Whether members are distributed over all partitions by the hash of the user id. */
     public static final Field<Boolean> PARTITION =
@@ -110,30 +171,75 @@ public final class LeaderboardFields {
         }
     }
 
-    /** A cron expression, or null for no reset. */
-    private static final class ResetType implements FieldType<String> {
-        private static final int LENGTH_MAX = 1_000;
+    private static Read<String> reset(String name, Object raw) {
+        return raw instanceof String text
+                        && text.length() <= RESET_CHARS_MAX
+                        && Cron.read(text).isPresent()
+                ? Read.good(text)
+                : Read.bad(
+                        FieldType.INVALID_FIELD,
+                        name,
+                        name + " must be a cron expression, for example 0 0 1 * *");
+    }
 
+    private static Read<String> zone(String name, Object raw) {
+        return raw instanceof String text && Cron.zone(text).isPresent()
+                ? Read.good(text)
+                : Read.bad(
+                        FieldType.INVALID_FIELD, name, name + " must be the name of a time zone");
+    }
+
+    private static Read<List<Profile.Text>> metadata(String name, Object raw) {
+        return TEXTS.read(name, raw)
+                .then(
+                        texts -> {
+                            List<Profile.Text> all = new ArrayList<>();
+                            new TreeMap<>(texts)
+                                    .forEach((key, value) -> all.add(new Profile.Text(key, value)));
+                            int bytes =
+                                    all.stream()
+                                            .mapToInt(
+                                                    one ->
+                                                            (one.name() + one.value())
+                                                                    .getBytes(
+                                                                            StandardCharsets.UTF_8)
+                                                                    .length)
+                                            .sum();
+                            return bytes <= METADATA_BYTES_MAX
+                                    ? Read.good(List.copyOf(all))
+                                    : Read.bad(
+                                            FieldType.INVALID_FIELD,
+                                            name,
+                                            name
+                                                    + " has more than "
+                                                    + METADATA_BYTES_MAX
+                                                    + " bytes of text");
+                        });
+    }
+
+    /**
+     * A value that null sets to {@code cleared}.
+     *
+     * @param lengthMax the longest text for the schema, or 0
+     */
+    private record Clearable<T>(
+            BiFunction<String, Object, Read<T>> reader, T cleared, String jsonType, int lengthMax)
+            implements FieldType<T> {
         @Override
-        public Read<String> read(String name, Object raw) {
-            if (raw == NULL) {
-                return Read.good("");
-            }
-            return raw instanceof String text
-                            && text.length() <= LENGTH_MAX
-                            && Cron.read(text).isPresent()
-                    ? Read.good(text)
-                    : Read.bad(
-                            INVALID_FIELD,
-                            name,
-                            name + " must be a cron expression, for example 0 0 1 * *");
+        public Read<T> read(String name, Object raw) {
+            return raw == NULL ? Read.good(cleared) : reader.apply(name, raw);
         }
 
         @Override
         public Document schema() {
             return out -> {
-                out.texts("type", List.of("string", "null"));
-                out.number("maxLength", LENGTH_MAX);
+                out.texts("type", List.of(jsonType, "null"));
+                if (lengthMax > 0) {
+                    out.number("maxLength", lengthMax);
+                }
+                if (jsonType.equals("object")) {
+                    out.object("additionalProperties", value -> value.text("type", "string"));
+                }
             };
         }
     }

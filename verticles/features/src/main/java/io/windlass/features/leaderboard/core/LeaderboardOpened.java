@@ -15,7 +15,7 @@ record LeaderboardOpened(OpenLeaderboard cause)
         implements LeaderboardEvent, RecordEvent<Leaderboards> {
     @Override
     public void evolve(Leaderboards state, Moment moment) {
-        state.open(cause, moment);
+        state.lifecycle().open(cause, moment);
     }
 
     @Override

@@ -45,22 +45,46 @@ public final class LeaderboardView implements RowFollower {
      * @param rank from 1
      * @param user the user's id
      * @param points the score and sub-score
+     * @param profile the name and metadata
      */
-    public record Entry(long rank, String user, Points points) {}
+    public record Entry(long rank, String user, Points points, Profile profile) {
+        /** Returns a copy with another rank. */
+        public Entry ranked(long other) {
+            return new Entry(other, user, points, profile);
+        }
+
+        /** Sorts by score alone, the best first. The sort is stable. */
+        public static List<Entry> sorted(List<Entry> entries, boolean isAscending) {
+            Comparator<Entry> order = Comparator.comparingLong(one -> one.points.first());
+            return entries.stream().sorted(isAscending ? order : order.reversed()).toList();
+        }
+
+        /** Sorts the entries and assigns shared ranks, starting at 1. */
+        public static List<Entry> fromTheTop(List<Entry> entries, boolean isAscending) {
+            List<Entry> ranked = new ArrayList<>();
+            for (Entry entry : sorted(entries, isAscending)) {
+                int before = ranked.size() - 1;
+                boolean isLevel =
+                        before >= 0 && ranked.get(before).points.first() == entry.points.first();
+                ranked.add(entry.ranked(isLevel ? ranked.get(before).rank : ranked.size() + 1L));
+            }
+            return ranked;
+        }
+    }
 
     /**
      * The rank and the points of a user at the time of a look-up.
      *
      * @param rises the value of {@link RecentGains#count} at that time
      */
-    public record Standing(long rank, Points points, long rises) {}
+    public record Standing(long rank, Points points, Profile profile, long rises) {}
 
     /**
      * The cached top entries, valid while the ranking's change count equals {@code changes}.
      *
      * @param message the message shared by all watchers
      */
-    public record Top(long changes, List<Entry> entries, Document message) {}
+    public record Top(long changes, Tie tie, List<Entry> entries, Document message) {}
 
     /** A view of the scores of a partition. */
     LeaderboardView(Leaderboards state, Rows<Score> scores) {
@@ -73,7 +97,7 @@ public final class LeaderboardView implements RowFollower {
     public void leaves(int row, long[] words, int at) {
         Ranking ranking = ranking(Score.season(words[at + Score.OWNERS]));
         if (Score.isRankedHere(words[at + Score.REACHED_AT])) {
-            ranking.remove(words[at + Score.FIRST], row);
+            ranking.remove(merit(words, at), row);
             memoryBytes += ranking.growth();
         } else if (Score.isRankedOutside(words[at + Score.REACHED_AT])) {
             ranking.countOutside(-1);
@@ -84,7 +108,7 @@ public final class LeaderboardView implements RowFollower {
     public void enters(int row, long[] words, int at) {
         Ranking ranking = ranking(Score.season(words[at + Score.OWNERS]));
         if (Score.isRankedHere(words[at + Score.REACHED_AT])) {
-            ranking.add(words[at + Score.FIRST], row);
+            ranking.add(merit(words, at), row);
             memoryBytes += ranking.growth();
         } else if (Score.isRankedOutside(words[at + Score.REACHED_AT])) {
             ranking.countOutside(1);
@@ -94,7 +118,11 @@ public final class LeaderboardView implements RowFollower {
     @Override
     public void ends(int row, long[] words, int at) {
         leaves(row, words, at);
-        ranking(Score.season(words[at + Score.OWNERS])).renumber(row, RecentGains.NOBODY);
+        long season = Score.season(words[at + Score.OWNERS]);
+        ranking(season).renumber(row, RecentGains.NOBODY);
+        if (ranking(season).size() == 0) {
+            tops.remove(season);
+        }
     }
 
     @Override
@@ -108,7 +136,7 @@ public final class LeaderboardView implements RowFollower {
     public void touch(long[] words, int at) {
         if (Score.isRankedHere(words[at + Score.REACHED_AT])) {
             int season = Score.season(words[at + Score.OWNERS]);
-            touched += ranking(season).touch(words[at + Score.FIRST]);
+            touched += ranking(season).touch(merit(words, at));
         }
     }
 
@@ -127,8 +155,7 @@ public final class LeaderboardView implements RowFollower {
         int row = row(member);
         return row < 0
                 ? OptionalInt.empty()
-                : OptionalInt.of(
-                        ranking(leaderboard.season()).place(scores.wordAt(row, Score.FIRST), row));
+                : OptionalInt.of(ranking(leaderboard.season()).place(merit(row), row));
     }
 
     /** Returns a member's rank, from 1; empty if the member is not ranked here. */
@@ -139,7 +166,7 @@ public final class LeaderboardView implements RowFollower {
         }
         Tie tie = state.leaderboard(leaderboard).rules().tie();
         int season = Score.season(scores.wordAt(row, Score.OWNERS));
-        return OptionalLong.of(ranking(season).rank(tie, scores.wordAt(row, Score.FIRST), row));
+        return OptionalLong.of(ranking(season).rank(tie, merit(row), row));
     }
 
     /** Adds the member's current rank to {@code answer} if this partition can compute it alone. */
@@ -161,7 +188,7 @@ public final class LeaderboardView implements RowFollower {
                         leaderboard.rules().tie(),
                         from,
                         limit,
-                        (rank, row) -> entries.add(entry(rank, row)));
+                        (rank, row) -> entries.add(entry(leaderboard, rank, row)));
         return entries;
     }
 
@@ -174,11 +201,11 @@ public final class LeaderboardView implements RowFollower {
     public Top top(Leaderboard leaderboard) {
         long changes = changes(leaderboard);
         Top top = tops.get(leaderboard.season());
-        if (top == null || top.changes != changes) {
+        if (top == null || top.changes != changes || top.tie != leaderboard.rules().tie()) {
             List<Entry> entries = read(leaderboard, 0, TOP);
             boolean isSame = top != null && top.entries.equals(entries);
             Document message = isSame ? top.message : LeaderboardDocuments.top(entries);
-            top = new Top(changes, entries, message);
+            top = new Top(changes, leaderboard.rules().tie(), entries, message);
             tops.put(leaderboard.season(), top);
         }
         return top;
@@ -191,7 +218,14 @@ public final class LeaderboardView implements RowFollower {
             return Optional.empty();
         }
         long rises = ranking(leaderboard.season()).rises().count();
-        return Optional.of(new Standing(rank.getAsLong(), points(row(member)), rises));
+        return Optional.of(
+                new Standing(
+                        rank.getAsLong(),
+                        points(row(member)),
+                        state.profiles().isEmpty()
+                                ? Profile.NONE
+                                : state.profiles().of(leaderboard, member),
+                        rises));
     }
 
     /**
@@ -202,7 +236,7 @@ public final class LeaderboardView implements RowFollower {
         Ranking ranking = ranking(leaderboard.season());
         RecentGains rises = ranking.rises();
         int row = row(member);
-        long score = scores.wordAt(row, Score.FIRST);
+        long score = merit(row);
         int place = ranking.place(score, row);
         for (long i = rises.count() - 1; i >= rises.oldest(before.rises()); i--) {
             int other = rises.member(i);
@@ -217,12 +251,28 @@ public final class LeaderboardView implements RowFollower {
 
     private boolean isAhead(Ranking ranking, int row, int place) {
         return Score.isRankedHere(scores.wordAt(row, Score.REACHED_AT))
-                && ranking.place(scores.wordAt(row, Score.FIRST), row) < place;
+                && ranking.place(merit(row), row) < place;
     }
 
-    /** Counts the members with a higher score than {@code score}. */
+    /** Counts the members with a better score than {@code score}. */
     public int above(Leaderboard leaderboard, long score) {
-        return ranking(leaderboard.season()).above(score);
+        return ranking(leaderboard.season()).above(leaderboard.isAscending() ? ~score : score);
+    }
+
+    /** Counts the members with {@code score} or a better one. */
+    public int from(Leaderboard leaderboard, long score) {
+        long merit = leaderboard.isAscending() ? ~score : score;
+        return merit == Long.MIN_VALUE
+                ? size(leaderboard)
+                : ranking(leaderboard.season()).above(merit - 1);
+    }
+
+    /** The keys of up to {@code limit} members that are ranked here. */
+    List<Id128> members(Leaderboard leaderboard, int limit) {
+        List<Id128> members = new ArrayList<>();
+        ranking(leaderboard.season())
+                .read(Tie.FIRST, 0, limit, (rank, row) -> members.add(member(row)));
+        return members;
     }
 
     /** Returns the entry at {@code place} and up to {@code each} entries on either side. */
@@ -239,14 +289,16 @@ public final class LeaderboardView implements RowFollower {
                         .map(this::row)
                         .filter(row -> row >= 0)
                         .distinct()
-                        .sorted(
-                                Comparator.comparingInt(
-                                        row -> all.place(scores.wordAt(row, Score.FIRST), row)))
+                        .sorted(Comparator.comparingInt(row -> all.place(merit(row), row)))
                         .toList();
         RankCount ranks = new RankCount(leaderboard.rules().tie(), order, 0, 1);
         List<Entry> entries = new ArrayList<>();
         for (int row : rows) {
-            entries.add(entry(entries.isEmpty() ? ranks.first(row) : ranks.next(row), row));
+            entries.add(
+                    entry(
+                            leaderboard,
+                            entries.isEmpty() ? ranks.first(row) : ranks.next(row),
+                            row));
         }
         return entries;
     }
@@ -257,8 +309,26 @@ public final class LeaderboardView implements RowFollower {
         return row >= 0 && Score.isRankedHere(scores.wordAt(row, Score.REACHED_AT)) ? row : -1;
     }
 
-    private Entry entry(long rank, int row) {
-        return new Entry(rank, user(row), points(row));
+    private Entry entry(Leaderboard leaderboard, long rank, int row) {
+        Profiles profiles = state.profiles();
+        return new Entry(
+                rank,
+                user(row),
+                points(row),
+                profiles.isEmpty() ? Profile.NONE : profiles.of(leaderboard, member(row)));
+    }
+
+    private Id128 member(int row) {
+        return new Id128(scores.wordAt(row, 0), scores.wordAt(row, 1));
+    }
+
+    /** The number by which the rank trees sort a row. */
+    private long merit(int row) {
+        return Score.merit(scores.wordAt(row, Score.FIRST), scores.wordAt(row, Score.REACHED_AT));
+    }
+
+    private static long merit(long[] words, int at) {
+        return Score.merit(words[at + Score.FIRST], words[at + Score.REACHED_AT]);
     }
 
     private Points points(int row) {
@@ -276,16 +346,16 @@ public final class LeaderboardView implements RowFollower {
         return rankings.get((int) season);
     }
 
-    /** Breaks ties by the higher sub-score, then the earlier event, then the lower row number. */
+    /** Breaks ties by the better sub-score, then the earlier event, then the lower row number. */
     private final class BySecondPoints implements RankTree.Order {
         @Override
         public boolean isBefore(int member, int other) {
             long second = scores.wordAt(member, Score.SECOND);
             long otherSecond = scores.wordAt(other, Score.SECOND);
-            if (second != otherSecond) {
-                return second > otherSecond;
-            }
             long reached = scores.wordAt(member, Score.REACHED_AT);
+            if (second != otherSecond) {
+                return Score.merit(second, reached) > Score.merit(otherSecond, reached);
+            }
             long otherReached = scores.wordAt(other, Score.REACHED_AT);
             return reached != otherReached ? reached < otherReached : member < other;
         }

@@ -5,6 +5,7 @@ import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.features.leaderboard.core.Leaderboard.Rules;
+import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.NamedRow;
@@ -22,7 +23,7 @@ import java.util.stream.LongStream;
 
 /** The leaderboards of one partition. */
 public final class Leaderboards {
-    private static final RowType<NamedRow> NAMES = NamedRow.rows("leaderboard-names");
+    static final RowType<NamedRow> NAMES = NamedRow.rows("leaderboard-names");
     private static final RowType<DecidedId> EVENTS = DecidedId.rows("score-events");
 
     /** Caches the last name hash, since consecutive scores are often for the same leaderboard. */
@@ -36,11 +37,19 @@ public final class Leaderboards {
                     Season.ROWS,
                     ClosedSeason.ROWS,
                     Score.ROWS,
-                    EVENTS);
+                    EVENTS,
+                    Lifecycle.Successor.ROWS,
+                    Lifecycle.Zone.ROWS,
+                    Lifecycle.SpreadChange.ROWS,
+                    Remains.Rest.ROWS,
+                    Profiles.PlayerName.ROWS,
+                    Profiles.ScoreMetadata.ROWS,
+                    Winners.Tally.ROWS,
+                    Winners.Unsent.ROWS);
 
     private final Rows<Leaderboard> leaderboards;
     private final Rows<NamedRow> names;
-    private final Rows<Spread> spread;
+
     private final Rows<Season> seasons;
     private final Rows<ClosedSeason> closedSeasons;
     private final Rows<Score> scores;
@@ -51,6 +60,10 @@ public final class Leaderboards {
     private final ClosedSeasons closed = new ClosedSeasons();
     private final Tombstones tombstones;
     private final SortedSets sets;
+    private final Lifecycle lifecycle;
+    private final Remains remains;
+    private final Profiles profiles;
+    private final Winners winners;
 
     private record Name(int tenant, String leaderboard, Id128 hash) {}
 
@@ -63,7 +76,7 @@ public final class Leaderboards {
         this.sets = sets;
         this.leaderboards = source.rows(Leaderboard.ROWS);
         this.names = source.rows(NAMES);
-        this.spread = source.rows(Spread.ROWS);
+
         this.seasons = source.rows(Season.ROWS);
         this.closedSeasons = source.rows(ClosedSeason.ROWS);
         this.scores = source.rows(Score.ROWS);
@@ -71,6 +84,10 @@ public final class Leaderboards {
         this.bytes = source.bytes();
         this.view = new LeaderboardView(this, scores);
         this.tombstones = new Tombstones(scores);
+        this.lifecycle = new Lifecycle(this, source);
+        this.remains = new Remains(this, source);
+        this.profiles = new Profiles(source);
+        this.winners = new Winners(this, source);
         leaderboards.follow(ends);
         closedSeasons.follow(closed);
     }
@@ -101,14 +118,41 @@ public final class Leaderboards {
         return view;
     }
 
-    /** Prefetches a player's score row. The return value is meaningless. */
-    long touch(Player player) {
+    /** Opens, changes and deletes leaderboards, and ends their seasons. */
+    public Lifecycle lifecycle() {
+        return lifecycle;
+    }
+
+    /** The rows that deleted leaderboards have left. */
+    public Remains remains() {
+        return remains;
+    }
+
+    /** The winners of seasons that wait for their webhook. */
+    public Winners winners() {
+        return winners;
+    }
+
+    Profiles profiles() {
+        return profiles;
+    }
+
+    /** Prefetches a player's score row and event id. The return value is meaningless. */
+    long touch(Player player, Optional<CommandId> event) {
         Optional<NamedRow> found = names.find(Key.of(player.leaderboardName()));
         if (found.isEmpty()) {
             return 0;
         }
-        long season = leaderboards.word(found.get().handle(), Leaderboard.SEASON);
-        return scores.touch(Key.of(Leaderboard.member(player.member(), season)));
+        long number = found.get().handle();
+        int flags = Leaderboard.flags(leaderboards.word(number, Leaderboard.RULES));
+        if ((flags & Leaderboard.DELETED) != 0) {
+            number = lifecycle.newest(number);
+            flags = Leaderboard.RECREATED;
+        }
+        Id128 scope = Leaderboard.eventScope(player.member(), number, flags);
+        long season = leaderboards.word(number, Leaderboard.SEASON);
+        return (event.isPresent() ? events.need(Key.of(scope, event.get().value())) : 0)
+                ^ scores.touch(Key.of(Leaderboard.member(player.member(), season)));
     }
 
     /** The scheduled season ends, which reflect committed rows only. */
@@ -126,8 +170,14 @@ public final class Leaderboards {
         return tombstones;
     }
 
+    /** The leaderboard that has this name now; never a deleted one. */
     public Optional<Leaderboard> find(Id128 name) {
-        return names.find(Key.of(name)).map(row -> leaderboard(row.handle()));
+        Optional<Leaderboard> first =
+                names.find(Key.of(name)).map(row -> leaderboard(row.handle()));
+        return first.isPresent() && first.get().isDeleted()
+                ? Optional.of(leaderboard(lifecycle.newest(first.get().number())))
+                        .filter(row -> !row.isDeleted())
+                : first;
     }
 
     public Leaderboard leaderboard(long number) {
@@ -136,6 +186,7 @@ public final class Leaderboards {
                 .orElseThrow(() -> new Invariant("a leaderboard has no row"));
     }
 
+    /** The highest number of a leaderboard. Deleted ones keep their numbers. */
     public long count() {
         return leaderboards.count();
     }
@@ -145,29 +196,8 @@ public final class Leaderboards {
         return LongStream.rangeClosed(1, leaderboards.count())
                 .mapToObj(this::leaderboard)
                 .filter(one -> one.tenant() == tenant && one.rules().isRankedHere())
-                .filter(one -> view.size(one) > 0)
+                .filter(one -> !one.isDeleted() && view.size(one) > 0)
                 .count();
-    }
-
-    /** The number of leaderboards that are spread over all partitions. */
-    public long spreadCount() {
-        return spread.count();
-    }
-
-    /**
-     * Returns, in order, the commands that open the spread leaderboards numbered above {@code
-     * after}.
-     */
-    public List<OpenLeaderboard> spread(long after) {
-        List<OpenLeaderboard> commands = new ArrayList<>();
-        for (long number = after + 1; number <= spread.count(); number++) {
-            long found = spread.word(number, 1);
-            Leaderboard row = leaderboard(found);
-            commands.add(
-                    new OpenLeaderboard(
-                            row.tenant(), row.rules(), number, idOf(row), resetOf(row)));
-        }
-        return commands;
     }
 
     public Season season(long number) {
@@ -236,21 +266,17 @@ public final class Leaderboards {
         return row(member).filter(row -> !row.isRanked());
     }
 
-    /** Frees the row of a member that has no score. */
-    void purge(Id128 member) {
-        Optional<Score> row = tombstone(member);
-        if (row.isPresent()) {
-            scores.remove(Key.of(member));
-            bytes.remove(row.get().userReference());
-        }
+    /** Frees the row of a member. */
+    void purge(Score row) {
+        scores.remove(Key.of(row.member()));
+        bytes.remove(row.userReference());
+        profiles.removeMetadata(row.member());
     }
 
-    long needEvent(Id128 player, Id128 id) {
-        return events.need(Key.of(player, id));
-    }
-
-    Optional<DecidedId> decided(Id128 player, Id128 id) {
-        return events.find(Key.of(player, id));
+    /** The leaderboard may have been replaced since {@link #touch} declared the id. */
+    Optional<DecidedId> decided(Leaderboard row, Player player, Id128 id) {
+        Id128 scope = Leaderboard.eventScope(player.member(), row.number(), row.flags());
+        return events.lookUp(Key.of(scope, id));
     }
 
     public String idOf(Leaderboard row) {
@@ -271,59 +297,14 @@ public final class Leaderboards {
         return new String(bytes.get(reference), StandardCharsets.UTF_8);
     }
 
-    void open(OpenLeaderboard command, Moment moment) {
-        Optional<Leaderboard> existing = find(name(command.tenant(), command.id()));
-        long number = existing.map(Leaderboard::number).orElse(leaderboards.count() + 1);
-        if (command.spread() > 0) {
-            spread.put(new Spread(command.spread(), number));
-        }
-        if (existing.isPresent()) {
-            leaderboards.put(existing.get().with(command.rules()));
-            return;
-        }
-        long season = nextSeason();
-        seasons.put(new Season(season, 1, 0, moment.timeNanos(), 0));
-        names.add(new NamedRow(name(command.tenant(), command.id()), number));
-        leaderboards.put(
-                new Leaderboard(
-                        number,
-                        command.tenant(),
-                        command.rules(),
-                        moment.timeNanos(),
-                        store(command.id()),
-                        season,
-                        end(command.reset(), moment),
-                        command.reset().isEmpty() ? 0 : store(command.reset()),
-                        0));
-    }
-
-    /** Closes the current season and starts the next one. */
-    void closeSeason(long leaderboard, Moment moment) {
-        Leaderboard row = leaderboard(leaderboard);
-        Season old = season(row.season());
-        long next = nextSeason();
-        long now = moment.timeNanos();
-        seasons.put(new Season(old.number(), old.ordinal(), old.before(), old.beganAtNanos(), now));
-        seasons.put(new Season(next, old.ordinal() + 1, (int) old.number(), now, 0));
-        leaderboards.put(row.in(next, end(resetOf(row), moment)));
-        if (!row.rules().isOutside()) {
-            closedSeasons.put(new ClosedSeason(old.number(), leaderboard, moment.sequence()));
-        }
-    }
-
-    private static long end(String reset, Moment moment) {
-        return Cron.read(reset)
-                .map(cron -> cron.after(moment.timeNanos()).orElse(Leaderboard.NEVER))
-                .orElse(Leaderboard.NEVER);
-    }
-
     /** Stores a member's new points and records the event id, if any. */
     void score(Scored event, long sequence) {
         Leaderboard leaderboard = leaderboard(event.leaderboard());
         place(leaderboard, event.member(), event.user(), event.after(), sequence);
         // Event ids are deduplicated across seasons, so remove the season from the key.
         Id128 player = Leaderboard.member(event.member(), leaderboard.season());
-        event.event().ifPresent(id -> events.add(new DecidedId(player, id.value(), sequence, 0)));
+        Id128 scope = Leaderboard.eventScope(player, leaderboard.number(), leaderboard.flags());
+        event.event().ifPresent(id -> events.add(new DecidedId(scope, id.value(), sequence, 0)));
     }
 
     /** Stores the scores of {@code event}, opening the leaderboard first if necessary. */
@@ -331,7 +312,7 @@ public final class Leaderboards {
         PutScores command = event.cause();
         Id128 name = name(command.tenant(), command.leaderboard());
         if (find(name).isEmpty()) {
-            open(
+            lifecycle.open(
                     new OpenLeaderboard(
                             command.tenant(), Rules.USUAL, 0, command.leaderboard(), ""),
                     moment);
@@ -348,20 +329,31 @@ public final class Leaderboards {
     /** Clears the scores of the command's members. */
     void remove(RemoveMembers command) {
         find(name(command.tenant(), command.leaderboard()))
+                .ifPresent(row -> command.players().forEach(one -> remove(row, one)));
+    }
+
+    /** Clears a player's name, and the score with its metadata in the leaderboard's season. */
+    void remove(Leaderboard leaderboard, Player player) {
+        score(leaderboard, player)
                 .ifPresent(
-                        leaderboard ->
-                                command.players().stream()
-                                        .flatMap(one -> score(leaderboard, one).stream())
-                                        .forEach(row -> scores.put(row.having(Held.NOTHING))));
+                        row -> {
+                            scores.put(row.having(Held.NOTHING));
+                            profiles.remove(leaderboard, player);
+                        });
     }
 
     /** Restores the score that a player had before the revoked events. */
     void revoke(ScoresRevoked event, long sequence) {
         leaderboards.put(leaderboard(event.leaderboard()).revoked(sequence));
         scores.put(row(event.cause().member()).orElseThrow().having(event.cause().then()));
-        long season = event.cause().season();
+        profiles.removeMetadata(event.cause().member());
+        amend(event.leaderboard(), event.cause().season(), sequence);
+    }
+
+    /** Has the final standings of a season written again, if it is closed. */
+    void amend(long leaderboard, long season, long sequence) {
         if (closedSeasons.contains(Key.of(season))) {
-            closedSeasons.put(new ClosedSeason(season, event.leaderboard(), sequence));
+            closedSeasons.put(new ClosedSeason(season, leaderboard, sequence));
         }
     }
 
@@ -386,10 +378,11 @@ public final class Leaderboards {
                         isSame ? before.get().reachedAt() : sequence,
                         leaderboard.season(),
                         row.isPresent() ? row.get().userReference() : store(user.orElseThrow()),
-                        leaderboard.rules().isOutside()));
+                        leaderboard.rules().isOutside(),
+                        leaderboard.isAscending()));
     }
 
-    private long store(String text) {
+    long store(String text) {
         return bytes.add(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -2,12 +2,15 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The members of a leaderboard. As in Redis, a missing leaderboard reads as an empty one.
+ * The members of a leaderboard. As in Redis, a missing leaderboard reads as an empty one, and the
+ * highest score has index 0 even where the lowest wins.
  *
  * @param state the committed rows
  * @param leaderboard the leaderboard, if it exists
@@ -27,9 +30,17 @@ public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
 
     /** A player's zero-based index, highest score first. */
     public OptionalInt place(Id128 player) {
-        return leaderboard.isEmpty()
-                ? OptionalInt.empty()
-                : state.view().place(leaderboard.get(), member(leaderboard.get(), player));
+        OptionalInt place =
+                leaderboard.isEmpty()
+                        ? OptionalInt.empty()
+                        : state.view().place(leaderboard.get(), member(leaderboard.get(), player));
+        return place.isPresent() && isAscending()
+                ? OptionalInt.of(size() - 1 - place.getAsInt())
+                : place;
+    }
+
+    private boolean isAscending() {
+        return leaderboard.isPresent() && leaderboard.get().isAscending();
     }
 
     /** A player's score, if any. */
@@ -45,7 +56,13 @@ public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
 
     /** Counts the members with a higher score than {@code score}. */
     public int above(long score) {
-        return leaderboard.map(there -> state.view().above(there, score)).orElse(0);
+        return leaderboard
+                .map(
+                        there ->
+                                there.isAscending()
+                                        ? size() - state.view().from(there, score)
+                                        : state.view().above(there, score))
+                .orElse(0);
     }
 
     /** Counts the members with {@code score} or a higher one. */
@@ -55,11 +72,22 @@ public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
 
     /** Returns up to {@code count} entries, starting at index {@code from}. */
     public List<Entry> read(int from, int count) {
-        return leaderboard.map(there -> state.view().read(there, from, count)).orElse(List.of());
+        if (!isAscending()) {
+            return leaderboard
+                    .map(there -> state.view().read(there, from, count))
+                    .orElse(List.of());
+        }
+        int end = Math.max(0, size() - from);
+        int start = Math.max(0, end - count);
+        List<Entry> entries =
+                new ArrayList<>(state.view().read(leaderboard.get(), start, end - start));
+        Collections.reverse(entries);
+        return entries;
     }
 
     /** Returns the entry at {@code place} and up to {@code each} entries on either side. */
     public List<Entry> around(int place, int each) {
-        return leaderboard.map(there -> state.view().around(there, place, each)).orElse(List.of());
+        int from = Math.max(0, place - each);
+        return read(from, place - from + 1 + each);
     }
 }

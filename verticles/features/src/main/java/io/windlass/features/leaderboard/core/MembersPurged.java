@@ -10,7 +10,7 @@ import io.windlass.kernel.rule.Moment;
 record MembersPurged(PurgeMembers cause) implements LeaderboardEvent, RecordEvent<Leaderboards> {
     @Override
     public void evolve(Leaderboards state, Moment moment) {
-        cause.members().forEach(state::purge);
+        cause.members().forEach(member -> state.tombstone(member).ifPresent(state::purge));
     }
 
     @Override

@@ -2,20 +2,21 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.features.leaderboard.core.Leaderboard.Rules;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Differences;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Opens a leaderboard under an id of the client's choice.
  *
  * @param tenant the owning tenant
  * @param rules the scoring and ranking rules
- * @param spread its number among the spread leaderboards, {@link #NEXT}, or 0 if it is not spread.
- *     The lowest partition assigns these numbers and the others copy them.
+ * @param spread its number among the changes of spread leaderboards, {@link #NEXT}, or 0 if it is
+ *     not spread. The lowest partition assigns these numbers and the others copy them.
  * @param id the leaderboard id
  * @param reset the cron expression for resets; empty for never
  */
@@ -32,19 +33,26 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-        Optional<Leaderboard> existing = state.find(Leaderboards.name(tenant, id));
-        long next = state.spreadCount() + 1;
-        if (spread > next) {
-            return Outcome.answered(
-                    new Unavailable(
-                            Unavailable.Reason.STARTING,
-                            "an earlier leaderboard is still being opened"));
+        return decide(state, false, Cron.UTC, LeaderboardOpened::new);
+    }
+
+    /** Decides with the settings that format 3 added; {@code event} takes the numbered command. */
+    Outcome<Leaderboards> decide(
+            Leaderboards state,
+            boolean isAscending,
+            String zone,
+            Function<OpenLeaderboard, Event<Leaderboards>> event) {
+        Optional<Outcome<Leaderboards>> outOfTurn = state.lifecycle().outOfTurn(spread);
+        if (outOfTurn.isPresent()) {
+            return outOfTurn.get();
         }
+        Optional<Leaderboard> existing = state.find(Leaderboards.name(tenant, id));
+        long next = state.lifecycle().spreadCount() + 1;
         // A single-partition leaderboard opened while this command was in flight becomes spread.
         boolean isOvertaken =
                 spread > 0 && existing.isPresent() && !existing.get().rules().isSpread();
         if (existing.isPresent() && !isOvertaken) {
-            Differences differs = differences(state, existing.get());
+            Differences differs = differences(state, existing.get(), isAscending, zone);
             return differs.isEmpty()
                     ? Outcome.answered(
                             Answer.done(LeaderboardDocuments.leaderboard(state, existing.get())))
@@ -54,19 +62,22 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
                                     differs::write));
         }
         return state.hasRoomForSeason()
-                ? Outcome.logged(new LeaderboardOpened(spread == NEXT ? numbered(next) : this))
+                ? Outcome.logged(event.apply(spread == NEXT ? numbered(next) : this))
                 : LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARDS_EXHAUSTED);
     }
 
     /** Returns the fields in which {@code existing} differs from this request. */
-    public Differences differences(Leaderboards state, Leaderboard existing) {
+    public Differences differences(
+            Leaderboards state, Leaderboard existing, boolean isAscending, String zone) {
         Rules other = existing.rules();
         return new Differences()
                 .compare("operator", rules.operator(), other.operator())
                 .compare("tie", rules.tie(), other.tie())
                 .compare("reset", reset, state.resetOf(existing))
                 .compare("partition", rules.isSpread(), other.isSpread())
-                .compare("backend", rules.isOutside(), other.isOutside());
+                .compare("backend", rules.isOutside(), other.isOutside())
+                .compare("order", isAscending, existing.isAscending())
+                .compare("time_zone", zone, state.lifecycle().zoneOf(existing));
     }
 
     private OpenLeaderboard numbered(long number) {

@@ -9,7 +9,7 @@ package io.windlass.features.leaderboard.core;
 public record Points(long first, long second) {
     static final Points NONE = new Points(0, 0);
 
-    boolean isBetterThan(Points other) {
+    boolean isHigherThan(Points other) {
         return first != other.first ? first > other.first : second > other.second;
     }
 }

@@ -65,7 +65,7 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
 
     @Override
     public long touch(Leaderboards state) {
-        return state.touch(entries.get(0).player());
+        return state.touch(entries.get(0).player(), Optional.empty());
     }
 
     @Override

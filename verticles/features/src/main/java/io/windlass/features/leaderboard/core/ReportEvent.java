@@ -38,15 +38,19 @@ public record ReportEvent(CommandId id, ReportScore score)
 
     @Override
     public long touch(Leaderboards state) {
-        return state.needEvent(score.player().member(), id.value()) ^ score.touch(state);
+        return state.touch(score.player(), Optional.of(id));
     }
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-        Optional<DecidedId> decided = state.decided(score.player().member(), id.value());
+        Optional<Leaderboard> found = state.find(score.player().leaderboardName());
+        Optional<DecidedId> decided =
+                found.isEmpty()
+                        ? Optional.empty()
+                        : state.decided(found.get(), score.player(), id.value());
         return decided.isPresent()
                 ? new Outcome.Recalled<>(decided.get().sequence())
-                : score.decide(state, Optional.of(id));
+                : score.decide(state, found, Optional.of(id));
     }
 
     @Override

@@ -29,17 +29,17 @@ public record ReportScore(Player player, ScoreReport report, boolean isSpread)
 
     @Override
     public long touch(Leaderboards state) {
-        return state.touch(player);
+        return state.touch(player, Optional.empty());
     }
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-        return decide(state, Optional.empty());
+        return decide(state, state.find(player.leaderboardName()), Optional.empty());
     }
 
     /** Decides the report. The caller has checked that the id {@code event}, if any, is unused. */
-    Outcome<Leaderboards> decide(Leaderboards state, Optional<CommandId> event) {
-        Optional<Leaderboard> found = state.find(player.leaderboardName());
+    Outcome<Leaderboards> decide(
+            Leaderboards state, Optional<Leaderboard> found, Optional<CommandId> event) {
         if (found.isEmpty()) {
             return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARD_NOT_FOUND);
         }
@@ -50,7 +50,10 @@ public record ReportScore(Player player, ScoreReport report, boolean isSpread)
         }
         Optional<Score> before = state.score(found.get(), player);
         Optional<Points> after =
-                report.after(found.get().rules().operator(), before.map(Score::points));
+                report.after(
+                        found.get().rules().operator(),
+                        found.get().isAscending(),
+                        before.map(Score::points));
         return after.isEmpty()
                 ? LeaderboardCommand.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE)
                 : Outcome.logged(

@@ -35,7 +35,7 @@ public record RevokeScores(
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
         Optional<Leaderboard> leaderboard = state.find(player.leaderboardName());
-        if (leaderboard.isEmpty()) {
+        if (leaderboard.filter(row -> state.lifecycle().hasSeason(row, season)).isEmpty()) {
             return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARD_NOT_FOUND);
         }
         if (leaderboard.get().revokedAt() != revokedAt) {

@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
  * </pre>
  *
  * <p>The sequence is stored bitwise inverted for an externally ranked member, which the partition's
- * ranking leaves out.
+ * ranking leaves out. Otherwise its bit 62 says that the lowest score wins.
  *
  * @param member hash of leaderboard, season and user
  * @param points the score and sub-score
@@ -24,6 +24,7 @@ import java.util.function.BiConsumer;
  * @param season number of the season
  * @param userReference the user's id in the byte store
  * @param isOutside whether an external engine computes the rank
+ * @param isAscending whether the lowest score wins
  */
 record Score(
         Id128 member,
@@ -31,7 +32,8 @@ record Score(
         long reachedAt,
         long season,
         long userReference,
-        boolean isOutside) {
+        boolean isOutside,
+        boolean isAscending) {
     static final RowType<Score> ROWS = new Layout();
     static final int FIRST = 2;
     static final int SECOND = 3;
@@ -42,6 +44,7 @@ record Score(
     static final long SEASONS_MAX = (1 << 24) - 1;
 
     private static final long NEVER = 0;
+    private static final long ASCENDING = 1L << 62;
 
     /** The memory of a member in the ranks. */
     private static final int RANK_BYTES = 8;
@@ -59,6 +62,15 @@ record Score(
         return reachedAt < ~NEVER;
     }
 
+    /**
+     * Maps a score of a member that is ranked here to a number of which the highest wins.
+     *
+     * @param reachedAt the member's stored word
+     */
+    static long merit(long score, long reachedAt) {
+        return score ^ (reachedAt << 1 >> 63);
+    }
+
     /** Whether the member has a score. */
     boolean isRanked() {
         return reachedAt != NEVER;
@@ -71,7 +83,8 @@ record Score(
 
     /** Returns a copy with the score {@code held}. */
     Score having(Held held) {
-        return new Score(member, held.points(), held.since(), season, userReference, isOutside);
+        return new Score(
+                member, held.points(), held.since(), season, userReference, isOutside, isAscending);
     }
 
     /** Extracts the season from the {@link #OWNERS} word. */
@@ -129,7 +142,8 @@ record Score(
             words[at + 1] = row.member.low();
             words[at + FIRST] = row.points.first();
             words[at + SECOND] = row.points.second();
-            words[at + REACHED_AT] = row.isOutside ? ~row.reachedAt : row.reachedAt;
+            long order = row.isAscending && row.isRanked() ? ASCENDING : 0;
+            words[at + REACHED_AT] = row.isOutside ? ~row.reachedAt : row.reachedAt | order;
             words[at + OWNERS] = row.season << REFERENCE_BITS | row.userReference;
         }
 
@@ -139,10 +153,11 @@ record Score(
             return new Score(
                     new Id128(words[at], words[at + 1]),
                     new Points(words[at + FIRST], words[at + SECOND]),
-                    reachedAt < 0 ? ~reachedAt : reachedAt,
+                    reachedAt < 0 ? ~reachedAt : reachedAt & ~ASCENDING,
                     season(words[at + OWNERS]),
                     userReference(words[at + OWNERS]),
-                    reachedAt < 0);
+                    reachedAt < 0,
+                    reachedAt >= ASCENDING);
         }
     }
 }

@@ -72,7 +72,7 @@ final class ScoreChanges {
         Optional<Points> had = earlier.map(ScoreChange::after).or(() -> held.map(Held::points));
         ScoreReport report =
                 new ScoreReport(command.has(PutScores.ADDS), entry.score(), Optional.empty());
-        Optional<Points> after = report.after(Operator.SET, had);
+        Optional<Points> after = report.after(Operator.SET, false, had);
         if (after.isEmpty()) {
             return false;
         }

@@ -21,7 +21,7 @@ public record ScoreReport(boolean isChange, long value, Optional<Long> second) {
     private static final int HAS_SECOND = 2;
 
     /** Applies this report to {@code before}; empty if the score would overflow. */
-    Optional<Points> after(Operator operator, Optional<Points> before) {
+    Optional<Points> after(Operator operator, boolean isAscending, Optional<Points> before) {
         Points now = before.orElse(Points.NONE);
         long change = operator == Operator.DECR ? -value : value;
         long first = isChange ? now.first() + change : value;
@@ -30,7 +30,10 @@ public record ScoreReport(boolean isChange, long value, Optional<Long> second) {
             return Optional.empty();
         }
         Points next = new Points(first, second.orElse(now.second()));
-        boolean stays = operator == Operator.BEST && before.isPresent() && !next.isBetterThan(now);
+        boolean stays =
+                operator == Operator.BEST
+                        && before.isPresent()
+                        && !(isAscending ? now.isHigherThan(next) : next.isHigherThan(now));
         return Optional.of(stays ? now : next);
     }
 

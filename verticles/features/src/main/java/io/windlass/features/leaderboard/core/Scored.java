@@ -109,7 +109,8 @@ public record Scored(
                         Player.of(row.tenant(), state.idOf(row), userOf(state)),
                         report,
                         row.rules().isSpread());
-        return event.isPresent() ? new ReportEvent(event.get(), score) : score;
+        // The event ids of a leaderboard end with it.
+        return event.isPresent() && !row.isDeleted() ? new ReportEvent(event.get(), score) : score;
     }
 
     static Scored read(Source source) {

@@ -7,6 +7,7 @@ import io.windlass.kernel.rule.Moment;
 
 /**
  * A season has ended, and the next one of its leaderboard has begun, at the time of the frame.
+ * Format 3 logs {@link BoardEvent.SeasonEnded} in its place.
  *
  * @param cause the command, which is also the event's entire encoding
  */
@@ -14,7 +15,10 @@ import io.windlass.kernel.rule.Moment;
 record SeasonClosed(CloseSeason cause) implements LeaderboardEvent, RecordEvent<Leaderboards> {
     @Override
     public void evolve(Leaderboards state, Moment moment) {
-        state.closeSeason(cause.leaderboard(), moment);
+        Leaderboard row = state.leaderboard(cause.leaderboard());
+        state.lifecycle()
+                .closeSeason(
+                        row, Cron.end(state.resetOf(row), Cron.UTC, moment.timeNanos()), moment);
     }
 
     @Override

@@ -4,9 +4,9 @@ import io.windlass.kernel.table.NumberedRowType;
 import io.windlass.kernel.table.RowType;
 
 /**
- * The row of a leaderboard that is spread over all partitions: 0 number, 1 leaderboard.
+ * The row of an opening or another change of a spread leaderboard: 0 number, 1 leaderboard.
  *
- * @param number its number among the spread leaderboards, from 1; the same in every partition
+ * @param number its number among these changes, from 1; the same in every partition
  * @param leaderboard its number in this partition
  */
 record Spread(long number, long leaderboard) {

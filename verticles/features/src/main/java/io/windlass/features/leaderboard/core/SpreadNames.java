@@ -9,15 +9,21 @@ import java.util.Set;
 /**
  * The set of spread leaderboards, which the edge uses to route requests.
  *
+ * @param number the number of changes, plus {@link #FIRST}
  * @param names the hashed keys of the leaderboards
+ * @param ascending those of them on which the lowest score wins
  */
-public record SpreadNames(Set<Id128> names) implements SharedTable {
+public record SpreadNames(long number, Set<Id128> names, Set<Id128> ascending)
+        implements SharedTable {
     /** The version of the empty set. It is 1 because the empty set is already a valid table. */
     public static final int FIRST = 1;
 
-    @Override
-    public long number() {
-        return (long) names.size() + FIRST;
+    /** Whether the lowest score wins on the request's spread leaderboard. */
+    public static boolean isAscending(Request request) {
+        String id = request.get(LeaderboardFields.ID);
+        return request.shared(SpreadNames.class)
+                .ascending()
+                .contains(Leaderboards.name(request.tenant(), id));
     }
 
     /** Whether the request's leaderboard is spread. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Computes the global ranks of members by counting the higher scores in all partitions. */
+/** Computes the global ranks of members by counting the better scores in all partitions. */
 final class SpreadCount implements Round<Map<Long, Long>> {
     private final List<Entry> entries;
     private final Function<List<Entry>, Step> end;
@@ -38,12 +38,7 @@ final class SpreadCount implements Round<Map<Long, Long>> {
     public Step end() {
         return end.apply(
                 entries.stream()
-                        .map(
-                                entry ->
-                                        new Entry(
-                                                above.get(entry.points().first()) + 1,
-                                                entry.user(),
-                                                entry.points()))
+                        .map(entry -> entry.ranked(above.get(entry.points().first()) + 1))
                         .toList());
     }
 }

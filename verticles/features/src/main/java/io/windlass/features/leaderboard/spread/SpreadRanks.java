@@ -7,6 +7,7 @@ import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.Season;
+import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.spread.SpreadQuery.Done;
 import io.windlass.features.leaderboard.spread.SpreadQuery.Reader;
 import io.windlass.features.leaderboard.spread.SpreadQuery.Round;
@@ -21,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The rank queries of spread leaderboards. A member's rank is the number of higher scores plus one.
+ * The rank queries of spread leaderboards. A member's rank is the number of better scores plus one.
  * Tied members are listed in partition order.
  */
 public final class SpreadRanks {
@@ -34,6 +35,7 @@ public final class SpreadRanks {
         int from = Math.min(request.number(LeaderboardFields.CURSOR, 0), LISTED_MAX);
         int limit = request.number(LeaderboardFields.LIMIT, 100);
         return new Top(
+                SpreadNames.isAscending(request),
                 Math.min(from + limit, LISTED_MAX),
                 (header, entries) -> {
                     List<Entry> page = entries.stream().skip(from).toList();
@@ -81,6 +83,7 @@ public final class SpreadRanks {
         int each = request.number(LeaderboardFields.AROUND, 4);
         Optional<String> user = request.find(LeaderboardFields.USER_QUERY);
         return new Top(
+                SpreadNames.isAscending(request),
                 request.number(LeaderboardFields.TOP, 10),
                 (header, top) -> {
                     Function<List<Entry>, Step> end =
@@ -114,7 +117,7 @@ public final class SpreadRanks {
 
             @Override
             public Step end() {
-                List<Entry> ranked = SpreadOrder.fromTheTop(all);
+                List<Entry> ranked = Entry.fromTheTop(all, SpreadNames.isAscending(request));
                 return new Done(
                         Answer.done(
                                 out -> out.list("entries", LeaderboardDocuments.entries(ranked))));
@@ -164,7 +167,11 @@ public final class SpreadRanks {
         return new Found(
                 player(request, user),
                 (found, total) ->
-                        new Neighbours(found, each, entries -> new SpreadCount(entries, end)),
+                        new Neighbours(
+                                SpreadNames.isAscending(request),
+                                found,
+                                each,
+                                entries -> new SpreadCount(entries, end)),
                 otherwise);
     }
 
@@ -174,6 +181,7 @@ public final class SpreadRanks {
 
     /** A round that reads members from the top. */
     private static final class Top implements Round<SpreadReaders.Best> {
+        private final boolean isAscending;
         private final int limit;
         private final End end;
         private final List<Entry> all = new ArrayList<>();
@@ -183,7 +191,8 @@ public final class SpreadRanks {
             Step of(Header header, List<Entry> entries);
         }
 
-        Top(int limit, End end) {
+        Top(boolean isAscending, int limit, End end) {
+            this.isAscending = isAscending;
             this.limit = limit;
             this.end = end;
         }
@@ -203,7 +212,7 @@ public final class SpreadRanks {
 
         @Override
         public Step end() {
-            List<Entry> ranked = SpreadOrder.fromTheTop(all);
+            List<Entry> ranked = Entry.fromTheTop(all, isAscending);
             return end.of(header.orElseThrow(), ranked.subList(0, Math.min(limit, ranked.size())));
         }
     }
@@ -248,13 +257,15 @@ public final class SpreadRanks {
 
     /** A round that reads the neighbours of a member. */
     private static final class Neighbours implements Round<SpreadReaders.Around> {
+        private final boolean isAscending;
         private final Place place;
         private final int each;
         private final Function<List<Entry>, Step> end;
         private final List<Entry> before = new ArrayList<>();
         private final List<Entry> behind = new ArrayList<>();
 
-        Neighbours(Place place, int each, Function<List<Entry>, Step> end) {
+        Neighbours(boolean isAscending, Place place, int each, Function<List<Entry>, Step> end) {
+            this.isAscending = isAscending;
             this.place = place;
             this.each = each;
             this.end = end;
@@ -273,11 +284,11 @@ public final class SpreadRanks {
 
         @Override
         public Step end() {
-            List<Entry> ahead = SpreadOrder.sorted(before);
+            List<Entry> ahead = Entry.sorted(before, isAscending);
             List<Entry> entries =
                     new ArrayList<>(ahead.subList(Math.max(0, ahead.size() - each), ahead.size()));
             entries.add(place.entry());
-            SpreadOrder.sorted(behind).stream().limit(each).forEach(entries::add);
+            Entry.sorted(behind, isAscending).stream().limit(each).forEach(entries::add);
             return end.apply(entries);
         }
     }

@@ -2,9 +2,9 @@ package io.windlass.features.leaderboard.spread;
 
 import io.windlass.features.leaderboard.core.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments.Header;
+import io.windlass.features.leaderboard.core.LeaderboardView;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.Members;
 import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.Season;
 import io.windlass.features.leaderboard.spread.SpreadQuery.Reader;
@@ -60,15 +60,18 @@ final class SpreadReaders {
     record ReadAround(int partition, Place place, int each) implements Reader<Around> {
         @Override
         public Around read(Leaderboards state, Leaderboard there) {
-            Members members = new Members(state, Optional.of(there));
+            LeaderboardView view = state.view();
             long score = place.entry().points().first();
-            int own = members.place(place.player().member()).orElse(-1);
-            int ahead = partition < place.partition() ? members.from(score) : members.above(score);
+            int own = view.place(there, there.member(place.player())).orElse(-1);
+            int ahead =
+                    partition < place.partition()
+                            ? view.from(there, score)
+                            : view.above(there, score);
             int from = own >= 0 ? own : ahead;
             int first = Math.max(0, from - each);
             return new Around(
-                    members.read(first, from - first),
-                    members.read(own >= 0 ? own + 1 : from, each));
+                    view.read(there, first, from - first),
+                    view.read(there, own >= 0 ? own + 1 : from, each));
         }
     }
 

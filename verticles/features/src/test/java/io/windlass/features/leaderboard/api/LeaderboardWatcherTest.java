@@ -1,13 +1,16 @@
 package io.windlass.features.leaderboard.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.leaderboard.LeaderboardFeature;
+import io.windlass.features.leaderboard.core.BoardCommand;
 import io.windlass.features.leaderboard.core.Leaderboard.Rules;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.OpenLeaderboard;
 import io.windlass.features.leaderboard.core.Operator;
 import io.windlass.features.leaderboard.core.Player;
+import io.windlass.features.leaderboard.core.PutScores;
 import io.windlass.features.leaderboard.core.RankedBy;
 import io.windlass.features.leaderboard.core.RemoveMembers;
 import io.windlass.features.leaderboard.core.ReportScore;
@@ -125,5 +128,17 @@ class LeaderboardWatcherTest {
                     message.replaceAll(
                             "(?s).*\"by\":\"(\\w+)\",\"rank\":(\\w+).*", "overtaken $1 $2");
         };
+    }
+
+    @Test
+    void aDeletionIsToldOnceAndTheNextLeaderboardIsWatched() {
+        news();
+        live.submit(new BoardCommand.DeleteLeaderboard(0, "chess", 0));
+
+        assertTrue(news().toString().contains("deleted"));
+        assertEquals(List.of(), news());
+
+        live.submit(new PutScores(0, 0, "chess", List.of(new PutScores.Entry(ME, 1))));
+        assertEquals(List.of("top me", "rank 1"), news());
     }
 }

@@ -49,4 +49,22 @@ class CronTest {
     void whatIsNoTimeIsRefused(String line) {
         assertTrue(Cron.read(line).isEmpty(), line);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0 0 * * *, Asia/Kolkata, 2027-01-01T00:00:00Z, 2027-01-01T18:30:00Z",
+        // a day of 23 hours, then a time that is skipped
+        "0 0 * * *, Europe/Berlin, 2027-03-27T23:00:00Z, 2027-03-28T22:00:00Z",
+        "30 2 * * *, Europe/Berlin, 2027-03-27T23:00:00Z, 2027-03-28T01:00:00Z",
+        // a time that occurs twice, seen from before, from the first time, and from between
+        "30 2 * * *, Europe/Berlin, 2027-10-30T23:00:00Z, 2027-10-31T00:30:00Z",
+        "30 2 * * *, Europe/Berlin, 2027-10-31T00:30:00Z, 2027-11-01T01:30:00Z",
+        "30 2 * * *, Europe/Berlin, 2027-10-31T01:10:00Z, 2027-11-01T01:30:00Z"
+    })
+    void aSeasonEndsOnceAtItsLocalTime(String line, String zone, Instant now, Instant end) {
+        assertEquals(
+                end,
+                Instant.ofEpochSecond(
+                        0, Cron.end(line, zone, now.getEpochSecond() * 1_000_000_000L)));
+    }
 }

@@ -27,13 +27,34 @@ class SpreadRanksProperties {
     private final CalledGroup<Leaderboards> group = CalledGroup.of(new LeaderboardFeature(), 3);
     private final Map<String, Long> scores = new TreeMap<>();
 
+    /** 1 if the highest score wins, else -1. */
+    private int sign;
+
     /** A member as answers show it. */
     private record Shown(long rank, String user, long score) {}
 
     @Seeds(30)
     void ranksAreThoseOfOneList(long seed) {
         Random random = new Random(seed);
-        call("POST /v1/leaderboards", "id", "chess", "operator", "set", "partition", "hash");
+        for (String order : List.of("desc", "asc")) {
+            sign = order.equals("desc") ? 1 : -1;
+            call(
+                    "POST /v1/leaderboards",
+                    "id",
+                    "chess",
+                    "operator",
+                    "set",
+                    "partition",
+                    "hash",
+                    "order",
+                    order);
+            play(random);
+            call("DELETE " + BOARD, "id", "chess");
+            scores.clear();
+        }
+    }
+
+    private void play(Random random) {
         for (int step = 0; step < 150; step++) {
             String user = "u" + random.nextInt(USERS);
             long score = random.nextInt(12);
@@ -53,7 +74,8 @@ class SpreadRanksProperties {
             Shown one = all.get(i);
             assertEquals(scores.get(one.user()), one.score());
             assertEquals(rank(one.score()), one.rank(), one.user());
-            assertTrue(i == 0 || all.get(i - 1).score() >= one.score(), all::toString);
+            assertTrue(
+                    i == 0 || sign * all.get(i - 1).score() >= sign * one.score(), all::toString);
         }
         int place = all.stream().map(Shown::user).toList().indexOf(user);
         List<Shown> near =
@@ -72,13 +94,16 @@ class SpreadRanksProperties {
         List<Shown> among =
                 shown(call("POST " + BOARD + "/members", "id", "chess", "users", friends));
         assertEquals(
-                friends.stream().map(scores::get).sorted(Comparator.reverseOrder()).toList(),
+                friends.stream()
+                        .map(scores::get)
+                        .sorted(Comparator.comparing(score -> -sign * score))
+                        .toList(),
                 among.stream().map(Shown::score).toList());
         assertEquals(1, among.get(0).rank());
     }
 
     private long rank(long score) {
-        return 1 + scores.values().stream().filter(other -> other > score).count();
+        return 1 + scores.values().stream().filter(other -> sign * other > sign * score).count();
     }
 
     private String call(String words, Object... fields) {

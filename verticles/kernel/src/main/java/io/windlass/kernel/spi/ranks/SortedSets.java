@@ -16,10 +16,11 @@ public interface SortedSets {
     record Member(String name, long score) {}
 
     /**
-     * A range of consecutive members, the highest score first.
+     * A range of consecutive members, the best score first: the lowest if the set is read in
+     * ascending order.
      *
      * @param place the zero-based position of the first member
-     * @param above the number of members with a higher score than the first
+     * @param above the number of members with a better score than the first
      */
     record Stretch(long place, long above, List<Member> members) {}
 
@@ -27,14 +28,25 @@ public interface SortedSets {
     boolean isThere();
 
     /** Reads up to {@code count} members of a set, starting at {@code place}. */
-    void read(int tenant, String set, long place, int count, Consumer<Optional<Stretch>> onRead);
+    void read(
+            int tenant,
+            String set,
+            boolean isAscending,
+            long place,
+            int count,
+            Consumer<Optional<Stretch>> onRead);
 
     /**
      * Reads {@code member} with up to {@code each} neighbours on either side; the range is empty if
      * it is absent.
      */
     void around(
-            int tenant, String set, String member, int each, Consumer<Optional<Stretch>> onRead);
+            int tenant,
+            String set,
+            boolean isAscending,
+            String member,
+            int each,
+            Consumer<Optional<Stretch>> onRead);
 
     /** Reads the scores of {@code members}, omitting absent ones. */
     void find(

@@ -1,0 +1,192 @@
+package io.windlass.features.leaderboard.api;
+
+import io.windlass.features.leaderboard.core.BoardCommand;
+import io.windlass.features.leaderboard.core.LeaderboardDocuments;
+import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.features.leaderboard.core.LeaderboardRejection;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.OpenLeaderboard;
+import io.windlass.features.leaderboard.core.Player;
+import io.windlass.features.leaderboard.core.PlayerCommand;
+import io.windlass.features.leaderboard.core.SpreadNames;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.query.Finding;
+import java.util.List;
+import java.util.Optional;
+
+/** The endpoints that list, change and delete leaderboards, remove players and end seasons. */
+public final class BoardEndpoints {
+    public static final Preconditions CONDITIONS = new Preconditions("leaderboard", 0x0216);
+
+    /** The leaderboard's own path has its entries, which change with every score. */
+    private static final String SETTINGS = "/settings";
+
+    public static final List<Endpoint<Leaderboards>> ALL =
+            List.of(
+                    new Endpoint<>(
+                            213,
+                            Endpoint.Method.GET,
+                            "/v1/leaderboards",
+                            Endpoint.Scope.READ,
+                            "Lists the leaderboards",
+                            List.of(
+                                    LeaderboardFields.PREFIX,
+                                    LeaderboardFields.LIMIT,
+                                    LeaderboardFields.AFTER),
+                            Optional.empty(),
+                            new Verb.Ask<>(
+                                    LeaderboardResults.LEADERBOARDS,
+                                    request -> Read.good(new BoardList(request)))),
+                    new Endpoint<>(
+                            214,
+                            Endpoint.Method.GET,
+                            LeaderboardEndpoints.PATH + SETTINGS,
+                            Endpoint.Scope.READ,
+                            "Reads the settings of a leaderboard",
+                            List.of(LeaderboardFields.ID),
+                            Optional.empty(),
+                            new Verb.Ask<>(
+                                    LeaderboardResults.LEADERBOARD, BoardEndpoints::settings)),
+                    CONDITIONS.guard(
+                            operation(
+                                    215,
+                                    Endpoint.Method.PUT,
+                                    SETTINGS,
+                                    "Changes the settings of a leaderboard",
+                                    List.of(
+                                            LeaderboardFields.ID,
+                                            LeaderboardFields.OPERATOR,
+                                            LeaderboardFields.TIE,
+                                            LeaderboardFields.RESET,
+                                            LeaderboardFields.TIME_ZONE),
+                                    new Verb.Submit<>(
+                                            LeaderboardResults.LEADERBOARD,
+                                            BoardEndpoints::change))),
+                    operation(
+                            216,
+                            Endpoint.Method.DELETE,
+                            "",
+                            "Deletes a leaderboard with all its seasons",
+                            List.of(LeaderboardFields.ID),
+                            new Verb.Submit<>(LeaderboardResults.DELETED, BoardEndpoints::delete)),
+                    operation(
+                            217,
+                            Endpoint.Method.DELETE,
+                            "/users/{user}",
+                            "Removes a user from a season",
+                            List.of(
+                                    LeaderboardFields.ID,
+                                    LeaderboardFields.USER_PATH,
+                                    LeaderboardFields.SEASON),
+                            new Verb.Submit<>(LeaderboardResults.REMOVED, BoardEndpoints::remove)),
+                    operation(
+                            218,
+                            Endpoint.Method.POST,
+                            "/seasons/{season}/end",
+                            "Ends a season now and begins the next",
+                            List.of(LeaderboardFields.ID, LeaderboardFields.SEASON_PATH),
+                            new Verb.Submit<>(LeaderboardResults.ENDED, BoardEndpoints::end)));
+
+    private BoardEndpoints() {}
+
+    private static Endpoint<Leaderboards> operation(
+            int number,
+            Endpoint.Method method,
+            String path,
+            String summary,
+            List<Field<?>> fields,
+            Verb<Leaderboards> verb) {
+        return new Endpoint<>(
+                number,
+                method,
+                LeaderboardEndpoints.PATH + path,
+                Endpoint.Scope.OPERATE,
+                summary,
+                fields,
+                Optional.empty(),
+                verb);
+    }
+
+    /** Reads the partition that decides changes, so that the entity tags are the same. */
+    private static Read<Verb.Inquiry<Leaderboards>> settings(Request request) {
+        int tenant = request.tenant();
+        String id = request.get(LeaderboardFields.ID);
+        return Read.good(
+                new Verb.Inquiry<>(
+                        SpreadNames.has(request) ? Route.lowest(tenant) : Route.of(tenant, id),
+                        (state, now) ->
+                                new Finding.Found<>(
+                                        state.find(Leaderboards.name(tenant, id))
+                                                .<Answer>map(
+                                                        row ->
+                                                                Answer.done(
+                                                                        LeaderboardDocuments
+                                                                                .leaderboard(
+                                                                                        state,
+                                                                                        row)))
+                                                .orElse(
+                                                        Answer.rejected(
+                                                                LeaderboardRejection
+                                                                        .LEADERBOARD_NOT_FOUND)))));
+    }
+
+    private static Read<Verb.Intent<Leaderboards>> change(Request request) {
+        return intent(
+                new BoardCommand.ChangeLeaderboard(
+                        request.tenant(),
+                        request.get(LeaderboardFields.ID),
+                        spread(request),
+                        request.find(LeaderboardFields.OPERATOR),
+                        request.find(LeaderboardFields.TIE),
+                        request.find(LeaderboardFields.RESET),
+                        request.find(LeaderboardFields.TIME_ZONE)));
+    }
+
+    private static Read<Verb.Intent<Leaderboards>> delete(Request request) {
+        return intent(
+                new BoardCommand.DeleteLeaderboard(
+                        request.tenant(), request.get(LeaderboardFields.ID), spread(request)));
+    }
+
+    private static Read<Verb.Intent<Leaderboards>> end(Request request) {
+        return intent(
+                new BoardCommand.EndSeason(
+                        request.tenant(),
+                        request.get(LeaderboardFields.ID),
+                        spread(request),
+                        request.get(LeaderboardFields.SEASON_PATH)));
+    }
+
+    private static Read<Verb.Intent<Leaderboards>> remove(Request request) {
+        String user = request.get(LeaderboardFields.USER_PATH);
+        Player player = Player.of(request.tenant(), request.get(LeaderboardFields.ID), user);
+        return Read.good(
+                new Verb.Intent<>(
+                        SpreadNames.routeOf(request, user),
+                        new PlayerCommand.RemovePlayer(
+                                player,
+                                request.find(LeaderboardFields.SEASON),
+                                SpreadNames.has(request))));
+    }
+
+    private static long spread(Request request) {
+        return SpreadNames.has(request) ? OpenLeaderboard.NEXT : 0;
+    }
+
+    private static Read<Verb.Intent<Leaderboards>> intent(BoardCommand command) {
+        int tenant = command.tenant();
+        return Read.good(
+                new Verb.Intent<>(
+                        command.spread() == 0
+                                ? Route.of(tenant, command.id())
+                                : Route.shared(tenant),
+                        command));
+    }
+}

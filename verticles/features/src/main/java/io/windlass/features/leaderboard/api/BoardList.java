@@ -1,0 +1,141 @@
+package io.windlass.features.leaderboard.api;
+
+import io.windlass.base.wire.Timestamps;
+import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.core.LeaderboardDocuments;
+import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.Pages;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+
+/**
+ * Lists a tenant's leaderboards by id. They have no index, and only the loop knows their sizes, so
+ * each round reads a bounded range of their numbers in every partition.
+ */
+final class BoardList implements Verb.Gathering<Leaderboards> {
+    private static final int PER_ROUND = 4_096;
+
+    private final Request request;
+    private final int limit;
+    private final TreeMap<String, Listed> first = new TreeMap<>();
+    private long after;
+    private boolean hasMore;
+
+    /** A leaderboard, or one partition's part of it. */
+    private record Listed(LeaderboardDocuments.Header header, Document settings, long endsAtNanos)
+            implements Document {
+        String id() {
+            return header.id();
+        }
+
+        Listed and(Listed other) {
+            return new Listed(header.and(other.header), settings, endsAtNanos);
+        }
+
+        @Override
+        public void write(DocumentWriter out) {
+            settings.write(out);
+            out.number("season", header.season());
+            out.number("total", header.total());
+            if (endsAtNanos == Leaderboard.NEVER) {
+                out.absent("next_reset_at");
+            } else {
+                out.text("next_reset_at", Timestamps.format(endsAtNanos));
+            }
+        }
+    }
+
+    private record Part(List<Listed> first, boolean hasMore) {}
+
+    private record ReadRange(
+            int tenant, long after, Optional<String> prefix, Optional<String> cursor, int limit)
+            implements Lookup<Leaderboards, Part> {
+        @Override
+        public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<Part> found) {
+            long last = Math.min(state.count(), after + PER_ROUND);
+            List<Leaderboard> rows =
+                    Pages.<Leaderboard>first(
+                            all ->
+                                    LongStream.rangeClosed(after + 1, last)
+                                            .mapToObj(state::leaderboard)
+                                            .filter(
+                                                    row ->
+                                                            row.tenant() == tenant
+                                                                    && !row.isDeleted())
+                                            .forEach(all),
+                            state::idOf,
+                            prefix,
+                            cursor,
+                            limit);
+            List<Listed> listed =
+                    rows.stream()
+                            .map(
+                                    row ->
+                                            new Listed(
+                                                    LeaderboardDocuments.Header.of(state, row),
+                                                    LeaderboardDocuments.leaderboard(state, row),
+                                                    row.endsAtNanos()))
+                            .toList();
+            return Lookup.done(found, new Part(listed, last < state.count()));
+        }
+    }
+
+    BoardList(Request request) {
+        this.request = request;
+        this.limit = request.number(LeaderboardFields.LIMIT, 100);
+    }
+
+    @Override
+    public BoundLookup<Leaderboards> question(int index) {
+        return new ReadRange(
+                        request.tenant(),
+                        after,
+                        request.find(LeaderboardFields.PREFIX),
+                        request.find(LeaderboardFields.AFTER),
+                        limit)
+                .into(this::add);
+    }
+
+    private void add(Part part) {
+        hasMore |= part.hasMore;
+        part.first.forEach(one -> first.merge(one.id(), one, Listed::and));
+        while (first.size() > limit + 1) {
+            first.pollLastEntry();
+        }
+    }
+
+    @Override
+    public Optional<Answer> answer() {
+        if (hasMore) {
+            hasMore = false;
+            after += PER_ROUND;
+            return Optional.empty();
+        }
+        List<Listed> all = List.copyOf(first.values());
+        Optional<String> next = Pages.next(all, limit, Listed::id);
+        return Optional.of(
+                Answer.done(
+                        out -> {
+                            out.list(
+                                    "leaderboards",
+                                    List.<Document>copyOf(
+                                            all.subList(0, Math.min(limit, all.size()))));
+                            next.ifPresentOrElse(
+                                    id -> out.text("next_cursor", id),
+                                    () -> out.absent("next_cursor"));
+                        }));
+    }
+}

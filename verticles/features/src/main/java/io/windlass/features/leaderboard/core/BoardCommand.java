@@ -1,0 +1,202 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Edit;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** The commands that change an existing leaderboard as a whole. */
+public sealed interface BoardCommand extends LeaderboardCommand {
+    /**
+     * Partitions close the seasons of a spread leaderboard each by its own clock. A change that
+     * reached some before a reset and others after it would leave them in different seasons.
+     */
+    long RESET_MARGIN_NANOS = 5_000_000_000L;
+
+    int tenant();
+
+    String id();
+
+    /** See {@link OpenLeaderboard#spread}. */
+    long spread();
+
+    /** Decides for a leaderboard that exists, and that is spread if the sender thought so. */
+    Outcome<Leaderboards> decide(Leaderboards state, Leaderboard row, Moment moment);
+
+    /** The outcome if there is no leaderboard. */
+    default Outcome<Leaderboards> missing() {
+        return Outcome.refused(LeaderboardRejection.LEADERBOARD_NOT_FOUND);
+    }
+
+    @Override
+    default Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+        Optional<Outcome<Leaderboards>> outOfTurn = state.lifecycle().outOfTurn(spread());
+        if (outOfTurn.isPresent()) {
+            return outOfTurn.get();
+        }
+        Optional<Leaderboard> found = state.find(Leaderboards.name(tenant(), id()));
+        if (found.isEmpty()) {
+            return missing();
+        }
+        return found.get().rules().isSpread() == (spread() != 0)
+                ? decide(state, found.get(), moment)
+                : Outcome.answered(SharedTable.STALE);
+    }
+
+    /** Logs a change of the schedule, unless a spread leaderboard is about to reset. */
+    private static Outcome<Leaderboards> rescheduled(
+            BoardCommand command, Leaderboard row, long endNanos, Moment moment, BoardEvent event) {
+        boolean isNear =
+                LongStream.of(row.endsAtNanos(), endNanos)
+                        .anyMatch(
+                                end ->
+                                        end != Leaderboard.NEVER
+                                                && end - moment.timeNanos() < RESET_MARGIN_NANOS);
+        return command.spread() == OpenLeaderboard.NEXT && isNear
+                ? Outcome.answered(
+                        new Unavailable(
+                                Unavailable.Reason.STARTING,
+                                "the leaderboard is about to reset: retry in five seconds"))
+                : Outcome.logged(event);
+    }
+
+    /**
+     * Opens a leaderboard with the settings that {@link OpenLeaderboard} lacks.
+     *
+     * @param isAscending whether the lowest score wins
+     * @param zone the time zone of the resets
+     */
+    @Message(value = 0x020A, format = 3)
+    record CreateLeaderboard(OpenLeaderboard opening, boolean isAscending, String zone)
+            implements LeaderboardCommand {
+        /** This command, or one that every release knows if that says the same. */
+        public Command<Leaderboards> inOldestFormat() {
+            return isAscending || !zone.equals(Cron.UTC) ? this : opening;
+        }
+
+        @Override
+        public boolean isOpening() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            return opening.decide(
+                    state,
+                    isAscending,
+                    zone,
+                    numbered ->
+                            new BoardEvent.LeaderboardCreated(
+                                    Cron.end(opening.reset(), zone, moment.timeNanos()),
+                                    new CreateLeaderboard(numbered, isAscending, zone)));
+        }
+    }
+
+    /**
+     * Changes the settings that are present. Scores stay, and the current season goes on.
+     *
+     * @param reset a cron expression, or an empty text for never
+     */
+    @Message(value = 0x020B, format = 3)
+    record ChangeLeaderboard(
+            int tenant,
+            String id,
+            long spread,
+            Optional<Operator> operator,
+            Optional<Tie> tie,
+            Optional<String> reset,
+            Optional<String> zone)
+            implements BoardCommand, Edit<Leaderboards> {
+        @Override
+        public Optional<Document> edited(Leaderboards state) {
+            return state.find(Leaderboards.name(tenant, id))
+                    .map(row -> LeaderboardDocuments.leaderboard(state, row));
+        }
+
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Leaderboard row, Moment moment) {
+            if (!row.rules().isRankedHere() && tie.orElse(Tie.SHARED) != Tie.SHARED) {
+                return Outcome.answered(LeaderboardFields.TIE_NOT_SHARED);
+            }
+            String oldReset = state.resetOf(row);
+            String oldZone = state.lifecycle().zoneOf(row);
+            if (reset.orElse(oldReset).equals(oldReset) && zone.orElse(oldZone).equals(oldZone)) {
+                return Outcome.logged(
+                        new BoardEvent.LeaderboardChanged(row.number(), row.endsAtNanos(), this));
+            }
+            long end = Cron.end(reset.orElse(oldReset), zone.orElse(oldZone), moment.timeNanos());
+            return rescheduled(
+                    this,
+                    row,
+                    end,
+                    moment,
+                    new BoardEvent.LeaderboardChanged(row.number(), end, this));
+        }
+    }
+
+    /** Deletes a leaderboard with all its seasons. */
+    @Message(value = 0x020C, format = 3)
+    record DeleteLeaderboard(int tenant, String id, long spread) implements BoardCommand {
+        @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        /** A retry must succeed while other partitions have it: only a success is passed on. */
+        @Override
+        public Outcome<Leaderboards> missing() {
+            return spread == 0 ? BoardCommand.super.missing() : Outcome.answered(answer());
+        }
+
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Leaderboard row, Moment moment) {
+            return Outcome.logged(new BoardEvent.LeaderboardDeleted(row.number(), this));
+        }
+
+        Answer answer() {
+            return Answer.done(out -> out.text("id", id));
+        }
+    }
+
+    /**
+     * Ends a season now. It names the season, so that a retry does not end the next one too.
+     *
+     * @param season the ordinal of the season
+     */
+    @Message(value = 0x020D, format = 3)
+    record EndSeason(int tenant, String id, long spread, long season) implements BoardCommand {
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Leaderboard row, Moment moment) {
+            int current = state.season(row.season()).ordinal();
+            boolean isCopy = spread > 0;
+            if (!isCopy && season != current) {
+                return season > current
+                        ? Outcome.refused(LeaderboardRejection.SEASON_NOT_FOUND)
+                        : Outcome.answered(answer(state, row));
+            }
+            if (!isCopy && !state.hasRoomForSeason()) {
+                return Outcome.refused(LeaderboardRejection.LEADERBOARDS_EXHAUSTED);
+            }
+            long ended = season >= current && state.hasRoomForSeason() ? row.season() : 0;
+            long end = state.lifecycle().nextEnd(row, moment);
+            return rescheduled(
+                    this,
+                    row,
+                    end,
+                    moment,
+                    new BoardEvent.SeasonEnded(row.number(), ended, end, Optional.of(this)));
+        }
+
+        Answer answer(Leaderboards state, Leaderboard row) {
+            Season ended = state.season(state.inSeason(row, season).orElse(row).season());
+            return Answer.done(LeaderboardDocuments.ended(id, ended));
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.DescribedEvent;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Notice;
+import java.util.List;
+import java.util.Optional;
+
+/** The events that change a leaderboard as a whole. Each {@code leaderboard} is its number. */
+sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboards> {
+    /** A leaderboard was opened, and its first season ends at {@code endsAtNanos}. */
+    @Message(value = 0x0288, format = 3)
+    record LeaderboardCreated(long endsAtNanos, BoardCommand.CreateLeaderboard cause)
+            implements BoardEvent, RecordEvent<Leaderboards> {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            Lifecycle lifecycle = state.lifecycle();
+            Leaderboard row =
+                    lifecycle.open(cause.opening(), cause.isAscending(), endsAtNanos, moment);
+            lifecycle.setZone(row, cause.zone());
+        }
+
+        @Override
+        public Answer answer(Leaderboards state, Moment moment) {
+            return new LeaderboardOpened(cause.opening()).answer(state, moment);
+        }
+    }
+
+    /** Settings were changed, and the current season ends at {@code endsAtNanos}. */
+    @Message(value = 0x0289, format = 3)
+    record LeaderboardChanged(
+            long leaderboard, long endsAtNanos, BoardCommand.ChangeLeaderboard cause)
+            implements BoardEvent, RecordEvent<Leaderboards> {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            Leaderboard row = state.leaderboard(leaderboard);
+            Leaderboard.Rules old = row.rules();
+            Leaderboard.Rules rules =
+                    new Leaderboard.Rules(
+                            cause.operator().orElse(old.operator()),
+                            cause.tie().orElse(old.tie()),
+                            old.by());
+            Lifecycle lifecycle = state.lifecycle();
+            lifecycle.put(row.with(rules), cause.reset().orElse(state.resetOf(row)), endsAtNanos);
+            cause.zone().ifPresent(zone -> lifecycle.setZone(row, zone));
+            lifecycle.count(row, false, 0);
+        }
+
+        @Override
+        public Answer answer(Leaderboards state, Moment moment) {
+            return Answer.done(
+                    LeaderboardDocuments.leaderboard(state, state.leaderboard(leaderboard)));
+        }
+    }
+
+    /** A leaderboard was deleted. */
+    @Message(value = 0x028A, format = 3)
+    record LeaderboardDeleted(long leaderboard, BoardCommand.DeleteLeaderboard cause)
+            implements BoardEvent, RecordEvent<Leaderboards> {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            Leaderboard row = state.leaderboard(leaderboard);
+            state.lifecycle().delete(row);
+            state.lifecycle().count(row, true, 0);
+        }
+
+        @Override
+        public Answer answer(Leaderboards state, Moment moment) {
+            return cause.answer();
+        }
+
+        @Override
+        public List<Notice> notices(Leaderboards committed, Moment moment) {
+            return LeaderboardDocuments.deleted(committed, committed.leaderboard(leaderboard));
+        }
+    }
+
+    /**
+     * A season has ended, and its winners are to be announced.
+     *
+     * @param season its number; 0 if this partition had ended it before the request came
+     * @param endsAtNanos the end of the next season
+     * @param request empty if the schedule ended it
+     */
+    @Message(value = 0x028B, format = 3)
+    record SeasonEnded(
+            long leaderboard,
+            long season,
+            long endsAtNanos,
+            Optional<BoardCommand.EndSeason> request)
+            implements BoardEvent {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            Leaderboard row = state.leaderboard(leaderboard);
+            if (season != 0) {
+                state.lifecycle().closeSeason(row, endsAtNanos, moment);
+                state.winners().begin(row);
+            }
+            request.ifPresent(asked -> state.lifecycle().count(row, false, asked.season()));
+        }
+
+        @Override
+        public Answer answer(Leaderboards state, Moment moment) {
+            return request.map(asked -> asked.answer(state, state.leaderboard(leaderboard)))
+                    .orElse(Answer.done(out -> {}));
+        }
+
+        @Override
+        public Command<Leaderboards> cause(Leaderboards state) {
+            return request.isPresent() ? request.get() : new CloseSeason(leaderboard, season);
+        }
+    }
+}

@@ -1,0 +1,262 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.NamedRow;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.table.ByteStore;
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.Rows;
+import io.windlass.kernel.table.TableSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/** Opens, changes and deletes the leaderboards of a partition, and ends their seasons. */
+public final class Lifecycle {
+    private final Leaderboards state;
+    private final Rows<Leaderboard> leaderboards;
+    private final Rows<NamedRow> names;
+    private final Rows<Spread> spread;
+    private final Rows<Season> seasons;
+    private final Rows<ClosedSeason> closedSeasons;
+    private final Records<Long, Successor> successors;
+    private final Records<Long, Zone> zones;
+    private final Records<Long, SpreadChange> changes;
+    private final ByteStore bytes;
+
+    /** The newest leaderboard with the id of a deleted one, to which the name still leads. */
+    record Successor(long first, long newest) {
+        static final RecordTable<Long, Successor> ROWS =
+                RecordTable.of("leaderboard-successors", Long.class, Successor.class);
+    }
+
+    /** The time zone of a leaderboard's resets, unless it is UTC. */
+    record Zone(long leaderboard, String name) {
+        static final RecordTable<Long, Zone> ROWS =
+                RecordTable.of("leaderboard-zones", Long.class, Zone.class);
+    }
+
+    /**
+     * The meaning of a {@link Spread} row that is no opening: a deletion, the end of a season, or
+     * else new settings.
+     *
+     * @param endedSeason the ordinal of the season, or 0
+     */
+    record SpreadChange(long number, boolean isDeletion, long endedSeason) {
+        static final RecordTable<Long, SpreadChange> ROWS =
+                RecordTable.of("leaderboard-spread-changes", Long.class, SpreadChange.class);
+    }
+
+    Lifecycle(Leaderboards state, TableSource source) {
+        this.state = state;
+        this.leaderboards = source.rows(Leaderboard.ROWS);
+        this.names = source.rows(Leaderboards.NAMES);
+        this.spread = source.rows(Spread.ROWS);
+        this.seasons = source.rows(Season.ROWS);
+        this.closedSeasons = source.rows(ClosedSeason.ROWS);
+        this.successors = Successor.ROWS.in(source);
+        this.zones = Zone.ROWS.in(source);
+        this.changes = SpreadChange.ROWS.in(source);
+        this.bytes = source.bytes();
+    }
+
+    /**
+     * The number of the newest leaderboard with the id of the deleted leaderboard {@code first}.
+     */
+    long newest(long first) {
+        return successors.find(first).map(Successor::newest).orElse(first);
+    }
+
+    String zoneOf(Leaderboard row) {
+        return zones.find(row.number()).map(Zone::name).orElse(Cron.UTC);
+    }
+
+    /** Whether the season with this number is one of the leaderboard's. */
+    boolean hasSeason(Leaderboard row, long season) {
+        return state.inSeason(row, state.season(season).ordinal())
+                .filter(then -> then.season() == season)
+                .isPresent();
+    }
+
+    /** The end of a season that begins now. For decisions only, see {@link Cron#end}. */
+    long nextEnd(Leaderboard row, Moment moment) {
+        return Cron.end(state.resetOf(row), zoneOf(row), moment.timeNanos());
+    }
+
+    /** The number of openings and other changes of spread leaderboards. */
+    public long spreadCount() {
+        return spread.count();
+    }
+
+    /** The leaderboard of a numbered change. */
+    Leaderboard spread(long number) {
+        return state.leaderboard(spread.word(number, 1));
+    }
+
+    /** The number of a spread leaderboard's opening, which is the same in all partitions. */
+    long opening(Leaderboard row) {
+        long number = 1;
+        while (spread.word(number, 1) != row.number()) {
+            number++;
+        }
+        return number;
+    }
+
+    /** The table of the spread leaderboards, for edges. */
+    public SpreadNames spreadNames() {
+        Set<Id128> all = new HashSet<>();
+        Set<Id128> ascending = new HashSet<>();
+        for (long number = 1; number <= spread.count(); number++) {
+            Leaderboard row = spread(number);
+            if (!row.isDeleted()) {
+                Id128 name = Leaderboards.name(row.tenant(), state.idOf(row));
+                all.add(name);
+                if (row.isAscending()) {
+                    ascending.add(name);
+                }
+            }
+        }
+        return new SpreadNames(
+                spread.count() + SpreadNames.FIRST, Set.copyOf(all), Set.copyOf(ascending));
+    }
+
+    /** Returns, in order, the commands that repeat the changes numbered above {@code after}. */
+    public List<Command<Leaderboards>> spreadChanges(long after) {
+        return LongStream.rangeClosed(after + 1, spread.count()).mapToObj(this::copy).toList();
+    }
+
+    /** Copies have the newest settings, so the last one leads to those. */
+    private Command<Leaderboards> copy(long number) {
+        Leaderboard row = spread(number);
+        String id = state.idOf(row);
+        Optional<SpreadChange> change = changes.find(number);
+        if (change.isEmpty()) {
+            OpenLeaderboard opening =
+                    new OpenLeaderboard(row.tenant(), row.rules(), number, id, state.resetOf(row));
+            return new BoardCommand.CreateLeaderboard(opening, row.isAscending(), zoneOf(row))
+                    .inOldestFormat();
+        }
+        if (change.get().isDeletion) {
+            return new BoardCommand.DeleteLeaderboard(row.tenant(), id, number);
+        }
+        return change.get().endedSeason > 0
+                ? new BoardCommand.EndSeason(row.tenant(), id, number, change.get().endedSeason)
+                : new BoardCommand.ChangeLeaderboard(
+                        row.tenant(),
+                        id,
+                        number,
+                        Optional.of(row.rules().operator()),
+                        Optional.empty(),
+                        Optional.of(state.resetOf(row)),
+                        Optional.of(zoneOf(row)));
+    }
+
+    /** The outcome of a numbered change that comes too early or again. */
+    Optional<Outcome<Leaderboards>> outOfTurn(long number) {
+        long next = spread.count() + 1;
+        if (number <= 0 || number == next) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                Outcome.answered(
+                        number < next
+                                ? Answer.done(out -> {})
+                                : new Unavailable(
+                                        Unavailable.Reason.STARTING,
+                                        "an earlier leaderboard is still being opened")));
+    }
+
+    /** Gives a change the next number if its leaderboard is spread. */
+    void count(Leaderboard row, boolean isDeletion, long endedSeason) {
+        if (row.rules().isSpread()) {
+            long number = spread.count() + 1;
+            spread.put(new Spread(number, row.number()));
+            changes.put(new SpreadChange(number, isDeletion, endedSeason));
+        }
+    }
+
+    /** Opens a leaderboard on which the highest score wins, and which resets in UTC. */
+    void open(OpenLeaderboard command, Moment moment) {
+        open(command, false, Cron.end(command.reset(), Cron.UTC, moment.timeNanos()), moment);
+    }
+
+    /** Returns the new row. A single-partition leaderboard with the id becomes spread. */
+    Leaderboard open(OpenLeaderboard command, boolean isAscending, long endNanos, Moment moment) {
+        Id128 name = Leaderboards.name(command.tenant(), command.id());
+        // Its scores are marked with their order.
+        state.find(name).filter(row -> row.isAscending() != isAscending).ifPresent(this::delete);
+        Optional<Leaderboard> existing = state.find(name);
+        long number = existing.map(Leaderboard::number).orElse(leaderboards.count() + 1);
+        if (command.spread() > 0) {
+            spread.put(new Spread(command.spread(), number));
+        }
+        if (existing.isPresent()) {
+            leaderboards.put(existing.get().with(command.rules()));
+            return state.leaderboard(number);
+        }
+        long season = state.nextSeason();
+        seasons.put(new Season(season, 1, 0, moment.timeNanos(), 0));
+        Optional<NamedRow> first = names.find(Key.of(name));
+        first.ifPresentOrElse(
+                row -> successors.put(new Successor(row.handle(), number)),
+                () -> names.add(new NamedRow(name, number)));
+        leaderboards.put(
+                new Leaderboard(
+                        number,
+                        command.tenant(),
+                        command.rules(),
+                        moment.timeNanos(),
+                        state.store(command.id()),
+                        season,
+                        endNanos,
+                        command.reset().isEmpty() ? 0 : state.store(command.reset()),
+                        0,
+                        (isAscending ? Leaderboard.ASCENDING : 0)
+                                | (first.isPresent() ? Leaderboard.RECREATED : 0)));
+        return state.leaderboard(number);
+    }
+
+    void setZone(Leaderboard row, String zone) {
+        if (!zone.equals(Cron.UTC)) {
+            zones.put(new Zone(row.number(), zone));
+        } else if (zones.contains(row.number())) {
+            zones.remove(row.number());
+        }
+    }
+
+    /** Stores a row with the cron expression {@code reset}, which may be empty. */
+    void put(Leaderboard row, String reset, long endNanos) {
+        if (row.resetReference() != 0) {
+            bytes.remove(row.resetReference());
+        }
+        leaderboards.put(row.resetting(reset.isEmpty() ? 0 : state.store(reset), endNanos));
+    }
+
+    /** Frees the id at once, and leaves the scores to {@link Remains}. Called by events only. */
+    public void delete(Leaderboard row) {
+        put(row.deleted(), "", Leaderboard.NEVER);
+        setZone(row, Cron.UTC);
+        state.remains().add(row);
+    }
+
+    /** Closes the current season and starts one that ends at {@code endNanos}. */
+    void closeSeason(Leaderboard row, long endNanos, Moment moment) {
+        Season old = state.season(row.season());
+        long next = state.nextSeason();
+        long now = moment.timeNanos();
+        seasons.put(new Season(old.number(), old.ordinal(), old.before(), old.beganAtNanos(), now));
+        seasons.put(new Season(next, old.ordinal() + 1, (int) old.number(), now, 0));
+        leaderboards.put(row.in(next, endNanos));
+        if (!row.rules().isOutside()) {
+            closedSeasons.put(new ClosedSeason(old.number(), row.number(), moment.sequence()));
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.IdempotentCommand;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Notice;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+import java.util.Optional;
+
+/** The commands that name and remove one player, with their events. */
+public sealed interface PlayerCommand extends LeaderboardCommand {
+    /** The memory of a queued command with the largest texts. */
+    int PROFILE_BYTES = 4_096;
+
+    /** The command of a report that has texts. */
+    static PlayerCommand report(ReportScore score, Optional<CommandId> id, Profile.Change change) {
+        return id.isPresent()
+                ? new ReportEventWithProfile(new ReportEvent(id.get(), score), change)
+                : new ReportScoreWithProfile(score, change);
+    }
+
+    /** Logs the texts before the score. Metadata describes a score, so a worse one brings none. */
+    private static Outcome<Leaderboards> withProfile(
+            Leaderboards state,
+            Outcome<Leaderboards> outcome,
+            Player player,
+            Profile.Change change) {
+        if (!(outcome instanceof Outcome.Logged<Leaderboards> logged)) {
+            return outcome;
+        }
+        Scored scored = (Scored) logged.events().get(0);
+        Leaderboard.Rules rules = state.leaderboard(scored.leaderboard()).rules();
+        if (rules.isOutside()) {
+            return Outcome.answered(
+                    new Malformed(
+                            FieldType.INVALID_FIELD,
+                            change.name().isPresent() ? "name" : "metadata",
+                            "a leaderboard with backend redis keeps no names or metadata"));
+        }
+        Optional<Points> before =
+                Optional.of(scored.before()).filter(held -> !held.isNothing()).map(Held::points);
+        boolean isWorse =
+                rules.operator() == Operator.BEST
+                        && !scored.report()
+                                .after(Operator.SET, false, before)
+                                .equals(Optional.of(scored.after()));
+        Profile.Change kept =
+                isWorse ? new Profile.Change(change.name(), Optional.empty()) : change;
+        return logged.behind(new ProfileSet(new SetProfile(scored.leaderboard(), player, kept)));
+    }
+
+    /** A {@link ReportScore} with texts. */
+    @Message(value = 0x020E, format = 3)
+    record ReportScoreWithProfile(ReportScore score, Profile.Change change)
+            implements PlayerCommand {
+        @Override
+        public int bytes() {
+            return PROFILE_BYTES;
+        }
+
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            return withProfile(state, score.decide(state, moment), score.player(), change);
+        }
+    }
+
+    /** A {@link ReportEvent} with texts. A retry neither compares nor changes them. */
+    @Message(value = 0x020F, format = 3)
+    record ReportEventWithProfile(ReportEvent event, Profile.Change change)
+            implements PlayerCommand, IdempotentCommand<Leaderboards> {
+        @Override
+        public int bytes() {
+            return PROFILE_BYTES;
+        }
+
+        @Override
+        public long touch(Leaderboards state) {
+            return event.touch(state);
+        }
+
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            return withProfile(state, event.decide(state, moment), event.score().player(), change);
+        }
+
+        @Override
+        public Optional<Answer> mismatch(
+                Leaderboards state, Event<Leaderboards> first, Moment moment) {
+            return event.mismatch(state, first, moment);
+        }
+    }
+
+    /** The part of a report that sets its texts. No client sends it alone. */
+    @Message(value = 0x0210, format = 3)
+    record SetProfile(long leaderboard, Player player, Profile.Change change)
+            implements PlayerCommand {
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            return Outcome.logged(new ProfileSet(this));
+        }
+    }
+
+    /** A player's texts were set. The {@link Scored} of the same report follows. */
+    @Message(value = 0x028C, format = 3)
+    record ProfileSet(SetProfile cause) implements LeaderboardEvent, RecordEvent<Leaderboards> {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            state.profiles()
+                    .change(state.leaderboard(cause.leaderboard), cause.player, cause.change);
+        }
+
+        @Override
+        public Answer answer(Leaderboards state, Moment moment) {
+            return Answer.done(out -> {});
+        }
+    }
+
+    /**
+     * Removes a player's name, and the score of one season with its metadata.
+     *
+     * @param season the ordinal of the season; empty for the current one
+     * @param isSpread see {@link ReportScore}
+     */
+    @Message(value = 0x0211, format = 3)
+    record RemovePlayer(Player player, Optional<Long> season, boolean isSpread)
+            implements PlayerCommand {
+        @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            Optional<Leaderboard> now = state.find(player.leaderboardName());
+            if (now.isEmpty()) {
+                return Outcome.refused(LeaderboardRejection.LEADERBOARD_NOT_FOUND);
+            }
+            if (now.get().rules().isSpread() != isSpread) {
+                return Outcome.answered(SharedTable.STALE);
+            }
+            Optional<Leaderboard> then = state.inSeason(now.get(), season);
+            if (then.isEmpty()) {
+                return Outcome.refused(LeaderboardRejection.SEASON_NOT_FOUND);
+            }
+            return state.score(then.get(), player).isEmpty()
+                    ? Outcome.refused(LeaderboardRejection.USER_NOT_RANKED)
+                    : Outcome.logged(
+                            new PlayerRemoved(now.get().number(), then.get().season(), this));
+        }
+    }
+
+    /** A player was removed from the season with the number {@code season}. */
+    @Message(value = 0x028D, format = 3)
+    record PlayerRemoved(long leaderboard, long season, RemovePlayer cause)
+            implements LeaderboardEvent, RecordEvent<Leaderboards> {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            state.remove(
+                    state.leaderboard(leaderboard).in(season, Leaderboard.NEVER), cause.player);
+            state.amend(leaderboard, season, moment.sequence());
+        }
+
+        @Override
+        public Answer answer(Leaderboards state, Moment moment) {
+            return Answer.done(out -> out.text("user", cause.player.user()));
+        }
+
+        @Override
+        public List<Notice> notices(Leaderboards committed, Moment moment) {
+            return List.of(
+                    LeaderboardDocuments.notice(
+                            cause.player, committed.season(season), Optional.empty()));
+        }
+    }
+}
