@@ -49,8 +49,10 @@ public final class NodePages {
         HttpHandler console = (request, values, startNanos) -> console(request, values);
         handlers.add("GET", "/", console);
         handlers.add("GET", "/console/", console);
+        String path = "/console";
         for (int depth = 0; depth <= CONSOLE_DEPTH; depth++) {
-            handlers.add("GET", "/console" + "/{segment}".repeat(depth), console);
+            handlers.add("GET", path, console);
+            path += "/{segment" + depth + "}";
         }
         handlers.add("GET", "/v1/console/live", new LiveHandler(vertx, status, connections));
         add(handlers, "/health/live", response -> json(response, LIVE));
