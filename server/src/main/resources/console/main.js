@@ -35,7 +35,8 @@ function useKey(secret) {
     return;
   }
   setKey(secret);
-  location.reload();
+  if (secret) start();
+  else location.reload();
 }
 
 const signInPage = () => html`<main class="sign-in">${card('', html`
@@ -165,19 +166,22 @@ function listen() {
 }
 
 addEventListener('unauthenticated', () => {
-  session.caller = undefined;
   state.signInError = key() && 'The node does not know this key, or the key has expired.';
-  document.querySelector('dialog')?.close();
-  drawShell();
+  // Nothing that the last key has read may reach the next one.
+  if (session.caller) location.reload();
+  else drawShell();
 });
 
-try {
-  await signIn();
-  listen();
-  await show(true);
-} catch (error) {
-  if (!(error instanceof Problem && error.status === 401)) {
+async function start() {
+  try {
+    await signIn();
+    await show(true);
+  } catch (error) {
+    if (error instanceof Problem && error.status === 401) return;
     render(html`<main class="sign-in">${failure(error)}</main>`, document.body);
-    setTimeout(() => location.reload(), REFRESH_SECONDS * 1000);
+    setTimeout(start, REFRESH_SECONDS * 1000);
   }
 }
+
+listen();
+start();

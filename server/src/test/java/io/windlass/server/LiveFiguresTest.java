@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import io.windlass.edge.binary.BinaryMeters;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.listener.AnswerTimes;
+import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.server.console.LiveFigures;
 import io.windlass.server.replica.PartitionMeters;
@@ -18,8 +19,10 @@ import io.windlass.server.replica.ReplicaStatus;
 import io.windlass.server.systems.Features;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +53,19 @@ class LiveFiguresTest {
         assertEquals(700, two.getLong("bytes"));
         assertEquals(1, two.getLong("syncs"));
         assertEquals(900_000, two.getLong("sync_nanos"));
+    }
+
+    @Test
+    void everyEventCountsForItsOwnSystem() {
+        PartitionMeters meters = meters(1);
+        Map<String, Long> expected = new TreeMap<>(Map.of("metrics", 0L));
+        for (Feature<?> feature : Features.all()) {
+            feature.events().forEach(type -> meters.counted(type.number(), 1));
+            expected.merge(feature.access().system(), (long) feature.events().size(), Long::sum);
+        }
+        registry.counter("windlass_events", "partition", "1", "type", "OfNoSystem").increment();
+        JsonObject systems = told(1).getJsonObject("systems");
+        expected.forEach((name, count) -> assertEquals(count, systems.getLong(name), name));
     }
 
     @Test
@@ -124,7 +140,8 @@ class LiveFiguresTest {
     }
 
     private JsonObject told(int partitions) {
-        return new JsonObject(JsonWriter.write(new LiveFigures(registry, partitions, List.of())));
+        return new JsonObject(
+                JsonWriter.write(new LiveFigures(registry, partitions, Features.all())));
     }
 
     private JsonObject partition(int index, int partitions) {

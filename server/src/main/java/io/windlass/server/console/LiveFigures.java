@@ -1,6 +1,7 @@
 package io.windlass.server.console;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -63,18 +64,20 @@ public final class LiveFigures implements Document {
     private void systems(DocumentWriter out) {
         Map<String, Double> sums = new TreeMap<>();
         for (Counter counter : registry.find("windlass_events").counters()) {
-            sums.merge(systems.get(counter.getId().getTag("type")), counter.count(), Double::sum);
+            String system = systems.get(counter.getId().getTag("type"));
+            if (system != null) {
+                sums.merge(system, counter.count(), Double::sum);
+            }
         }
-        Map.of("friends", "windlass_history_locations", "metrics", "windlass.samples.written")
-                .forEach(
-                        (system, meter) ->
-                                registry.find(meter)
-                                        .functionCounters()
-                                        .forEach(
-                                                one ->
-                                                        sums.merge(
-                                                                system, one.count(), Double::sum)));
+        sums.merge("friends", total("windlass_history_locations"), Double::sum);
+        sums.merge("metrics", total("windlass.samples.written"), Double::sum);
         sums.forEach((system, sum) -> out.number(system, sum.longValue()));
+    }
+
+    private double total(String meter) {
+        return registry.find(meter).functionCounters().stream()
+                .mapToDouble(FunctionCounter::count)
+                .sum();
     }
 
     private static Document replica(Gauge lag) {
