@@ -87,6 +87,26 @@ class BookingSiteIT {
         }
     }
 
+    @Test
+    void theScriptOfTheManualShowsRanksWithAUsersToken(@TempDir Path profile) throws IOException {
+        String board = "/v1/leaderboards/chess";
+        node.owner().post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
+        node.owner().post(board + "/scores", "{\"user\":\"ann\",\"score\":5}").expect(200);
+        try (Browser browser = new Browser(profile)) {
+            runScript("leaderboards.md", browser);
+
+            browser.await("document.querySelector('p')?.textContent === 'Your rank: 1'");
+            node.owner()
+                    .post(board + "/scores", "{\"user\":\"u2\",\"score\":7,\"name\":\"<b>Bo\"}")
+                    .expect(200);
+            browser.await("document.querySelector('li').textContent === '<b>Bo: 7'");
+            browser.await("document.querySelector('p').textContent === 'Your rank: 2'");
+            ann.delete(board).expect(403);
+            node.owner().delete(board).expect(200);
+            browser.await("document.querySelector('li') === null");
+        }
+    }
+
     /** Starts the first script of a page of the manual, with Ann's token, after {@code before}. */
     private static void runScript(String name, Browser browser, String... before)
             throws IOException {

@@ -173,6 +173,7 @@ class EveryRouteIT {
                         "POST /v1/reservations",
                         "GET /v1/leaderboards/chess",
                         "GET /v1/leaderboards/chess/seasons",
+                        "GET /v1/leaderboards/chess/settings",
                         "GET /v1/businesses/cafe-central",
                         "GET /v1/search/nearby?latitude=48.21&longitude=16.37",
                         "GET /v1/search/nearest?latitude=48.21&longitude=16.37",

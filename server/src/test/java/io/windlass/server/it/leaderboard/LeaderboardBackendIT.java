@@ -66,6 +66,9 @@ class LeaderboardBackendIT {
                 awaitLast(client, life * LARGE);
                 compare(client);
                 readAtOnce(client, 200);
+                if (life == 2) {
+                    replaceByRaces(client);
+                }
                 redis.destroyForcibly().waitFor();
             }
         }
@@ -78,6 +81,21 @@ class LeaderboardBackendIT {
                     .post("/v1/leaderboards", "{\"id\":\"far\",\"backend\":\"redis\"}")
                     .problem(409, "backend-missing", NOT, "never");
         }
+    }
+
+    /** Leaderboards with the ids of deleted ones have none of their scores. */
+    private static void replaceByRaces(Client client) {
+        client.delete(path("here")).expect(200);
+        client.delete(path("far")).expect(200);
+        open(client, "here", "\"tie\":\"shared\",\"order\":\"asc\"");
+        open(client, "far", "\"backend\":\"redis\",\"order\":\"asc\"");
+        report(client, "{\"user\":\"gone\",\"score\":-1}");
+        client.delete(path("here") + "/users/gone").expect(200);
+        client.delete(path("far") + "/users/gone").expect(200);
+        for (int player = 1; player <= PLAYERS; player++) {
+            report(client, "{\"user\":\"u%d\",\"score\":%d}".formatted(player, player % 7));
+        }
+        Await.untilAsserted(() -> compare(client));
     }
 
     private static void open(Client client, String id, String rule) {

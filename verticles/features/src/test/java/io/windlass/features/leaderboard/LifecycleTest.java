@@ -4,9 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.core.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardView;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
+import io.windlass.features.leaderboard.core.OpenLeaderboard;
+import io.windlass.features.leaderboard.core.Operator;
+import io.windlass.features.leaderboard.core.RankedBy;
+import io.windlass.features.leaderboard.core.Tie;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
@@ -214,6 +219,25 @@ class LifecycleTest {
         assertEquals(List.of("1", "2"), values(webhooks.toString(), "season"));
         has(webhooks.get(1), "'total':0,'winners':[]");
         assertEquals(0, rows("tallies") + rows("webhooks"));
+    }
+
+    @Test
+    void theWinnersAndTheRowsOfALeaderboardInRedisAreFoundWithoutRedis() {
+        Leaderboard.Rules rules = new Leaderboard.Rules(Operator.SET, Tie.SHARED, RankedBy.ENGINE);
+        group.submit(
+                new Verb.Intent<>(
+                        Route.of(0, "race"), new OpenLeaderboard(0, rules, 0, "race", "")));
+        IntStream.range(0, 30).forEach(i -> report("u" + i, i * 7 % 30));
+        has(report("u1", 1, "name", "Ann"), "invalid-field name");
+
+        call(END, "season", "1");
+        call("DELETE " + BOARD);
+        settle();
+
+        assertEquals(
+                IntStream.range(0, 10).mapToObj(i -> "" + (29 - i)).toList(),
+                values(webhooks.toString(), "score"));
+        assertEquals(0, rows("scores") + rows("remains"));
     }
 
     private void passADay() {
