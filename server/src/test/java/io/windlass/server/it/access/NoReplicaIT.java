@@ -173,16 +173,13 @@ class NoReplicaIT {
         agreed("/v1/leaderboards/world/users/u3/around").has("/entries/0/user", "u7");
         agreed("/v1/leaderboards/world/seasons");
         agreed("/v1/leaderboards?prefix=world").has("/leaderboards/0/total", "9");
-
         // The webhook leads to a node, which refuses it; the delivery shows that it was announced.
         String hook = "{'url':'" + nodes.client(1).base() + "/x','events':['leaderboard.*']}";
         nodes.client(1).put("/v1/webhooks/seasons", json(hook)).expect(201);
         nodes.client(2).post("/v1/leaderboards/world/seasons/1/end", "{}").expect(200);
-        Await.untilAsserted(
-                () ->
-                        nodes.client(1)
-                                .get("/v1/webhooks/seasons/deliveries")
-                                .has("/deliveries/0/event", "leaderboard.season_ended"));
+        Client one = nodes.client(1);
+        String sent = "/v1/webhooks/seasons/deliveries";
+        Await.untilAsserted(() -> one.get(sent).has("/deliveries/0/delivery_id", "1"));
         nodes.client(1).delete("/v1/webhooks/seasons").expect(200);
         nodes.client(3).delete("/v1/leaderboards/world").expect(200);
         Await.untilAsserted(() -> nodes.client(1).get("/v1/leaderboards/world").expect(404));

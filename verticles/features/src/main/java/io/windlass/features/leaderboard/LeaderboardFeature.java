@@ -4,9 +4,6 @@ import io.windlass.features.leaderboard.api.BoardEndpoints;
 import io.windlass.features.leaderboard.api.LeaderboardEndpoints;
 import io.windlass.features.leaderboard.api.LeaderboardGlossary;
 import io.windlass.features.leaderboard.api.LeaderboardPacked;
-import io.windlass.features.leaderboard.api.RankEndpoints;
-import io.windlass.features.leaderboard.api.RevocationEndpoints;
-import io.windlass.features.leaderboard.core.LeaderboardCommand;
 import io.windlass.features.leaderboard.core.LeaderboardEvent;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
@@ -18,7 +15,6 @@ import io.windlass.features.leaderboard.spread.FinalStandings;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Errand;
@@ -28,7 +24,6 @@ import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.protocol.RespCommand;
-import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
@@ -37,7 +32,6 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Declares the tables, messages and endpoints of leaderboards. */
 public final class LeaderboardFeature implements Feature<Leaderboards> {
@@ -91,14 +85,12 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
 
     @Override
     public List<MessageType<Command<Leaderboards>>> commands() {
-        List<MessageType<Command<Leaderboards>>> own = MessageTypes.of(LeaderboardCommand.class);
-        return Stream.concat(own.stream(), Stream.of(BoardEndpoints.CONDITIONS.command(own)))
-                .toList();
+        return BoardEndpoints.commands();
     }
 
     @Override
     public List<MessageType<Event<Leaderboards>>> events() {
-        return MessageTypes.of(LeaderboardEvent.class);
+        return LeaderboardEvent.types();
     }
 
     @Override
@@ -108,24 +100,12 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
 
     @Override
     public List<Endpoint<Leaderboards>> endpoints() {
-        return Stream.of(
-                        LeaderboardEndpoints.ALL,
-                        RankEndpoints.ALL,
-                        RevocationEndpoints.ALL,
-                        BoardEndpoints.ALL)
-                .flatMap(List::stream)
-                .toList();
+        return LeaderboardEndpoints.all();
     }
 
     @Override
     public List<Command<Leaderboards>> due(Leaderboards committed, long nowNanos) {
-        return Stream.of(
-                        committed.ends().due(nowNanos),
-                        committed.tombstones().due(tombstonesKept),
-                        committed.winners().due(nowNanos),
-                        committed.remains().due())
-                .flatMap(List::stream)
-                .toList();
+        return committed.lifecycle().due(nowNanos, tombstonesKept);
     }
 
     @Override
@@ -184,10 +164,7 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
 
     @Override
     public List<? extends Rejection> rejections() {
-        return Stream.<Rejection>concat(
-                        Stream.of(LeaderboardRejection.values()),
-                        Stream.of(Preconditions.Refusal.values()))
-                .toList();
+        return LeaderboardRejection.all();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.api;
 
 import io.windlass.features.leaderboard.core.BoardCommand;
+import io.windlass.features.leaderboard.core.LeaderboardCommand;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
@@ -18,12 +19,16 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.record.MessageTypes;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.MessageType;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The endpoints that list, change and delete leaderboards, remove players and end seasons. */
 public final class BoardEndpoints {
-    public static final Preconditions CONDITIONS = new Preconditions("leaderboard", 0x0216);
+    private static final Preconditions CONDITIONS = new Preconditions("leaderboard", 0x0216);
 
     /** The leaderboard's own path has its entries, which change with every score. */
     private static final String SETTINGS = "/settings";
@@ -95,6 +100,12 @@ public final class BoardEndpoints {
                             new Verb.Submit<>(LeaderboardResults.ENDED, BoardEndpoints::end)));
 
     private BoardEndpoints() {}
+
+    /** The commands of leaderboards, and the one that gives them a precondition. */
+    public static List<MessageType<Command<Leaderboards>>> commands() {
+        List<MessageType<Command<Leaderboards>>> own = MessageTypes.of(LeaderboardCommand.class);
+        return Stream.concat(own.stream(), Stream.of(CONDITIONS.command(own))).toList();
+    }
 
     private static Endpoint<Leaderboards> operation(
             int number,

@@ -29,6 +29,7 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.rule.CommandId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The endpoints that change leaderboards; {@link RankEndpoints} read them. */
 public final class LeaderboardEndpoints {
@@ -94,6 +95,13 @@ public final class LeaderboardEndpoints {
                             new Verb.Batch<>("scores", SCORE, REPORT)));
 
     private LeaderboardEndpoints() {}
+
+    /** These endpoints and all others of leaderboards. */
+    public static List<Endpoint<Leaderboards>> all() {
+        return Stream.of(ALL, RankEndpoints.ALL, RevocationEndpoints.ALL, BoardEndpoints.ALL)
+                .flatMap(List::stream)
+                .toList();
+    }
 
     /** Before opening a spread leaderboard, checks that no single-partition one has its id. */
     private static Read<Verb.Preparation<Leaderboards>> readOpening(Request request) {

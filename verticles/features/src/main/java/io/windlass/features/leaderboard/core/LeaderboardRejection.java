@@ -1,6 +1,10 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.endpoint.Preconditions;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The refusals of leaderboards, in order of precedence. None is logged. */
 public enum LeaderboardRejection implements Rejection {
@@ -40,6 +44,13 @@ public enum LeaderboardRejection implements Rejection {
 
     LeaderboardRejection(int number, int status, Retry retry, String title) {
         this.terms = new Terms(number, status, retry, title);
+    }
+
+    /** These refusals, and that of a precondition. */
+    public static List<Rejection> all() {
+        return Stream.<Rejection>concat(
+                        Stream.of(values()), Stream.of(Preconditions.Refusal.values()))
+                .toList();
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Opens, changes and deletes the leaderboards of a partition, and ends their seasons. */
 public final class Lifecycle {
@@ -73,6 +74,17 @@ public final class Lifecycle {
      */
     long newest(long first) {
         return successors.find(first).map(Successor::newest).orElse(first);
+    }
+
+    /** The commands that the leader sends by itself. Reads committed rows only. */
+    public List<Command<Leaderboards>> due(long nowNanos, int tombstonesKept) {
+        return Stream.of(
+                        state.ends().due(nowNanos),
+                        state.tombstones().due(tombstonesKept),
+                        state.winners().due(nowNanos),
+                        state.remains().due())
+                .flatMap(List::stream)
+                .toList();
     }
 
     String zoneOf(Leaderboard row) {
