@@ -1,24 +1,22 @@
 package io.windlass.perf.bench;
 
-import io.windlass.base.geo.Circle;
-import io.windlass.base.geo.CircleSearch;
-import io.windlass.base.geo.CircleSearch.Found;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.windlass.base.geo.Coordinates;
-import io.windlass.base.geo.GeohashRows;
-import io.windlass.base.geo.PointIndex;
-import io.windlass.base.geo.Quadtree;
+import io.windlass.perf.bench.load.Asker;
 import io.windlass.perf.bench.load.BenchException;
 import io.windlass.perf.bench.load.DensePlaces;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.OwnRedis;
-import io.windlass.perf.bench.load.Scratch;
-import java.lang.management.ManagementFactory;
+import io.windlass.perf.bench.load.Subject;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.StringJoiner;
 import java.util.concurrent.Callable;
-import java.util.function.IntConsumer;
+import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,20 +25,20 @@ import picocli.CommandLine.Option;
 @Command(
         name = "search",
         description = {
-            "Finds the nearest 100 points in circles around dense places, and how many there are,",
-            "in both indexes and in a Redis. Figures are CPU time of a search, without HTTP; that",
-            "of Redis includes its protocol. Fails if a distance differs by more than Redis rounds."
+            "Finds the nearest 100 points in circles around dense places, and how many there are:",
+            "over HTTP in both indexes of a node, and with GEOSEARCH over the port of a Redis.",
+            "Figures are the CPU time of each server for a search. Fails if a distance differs."
         },
         mixinStandardHelpOptions = true)
 final class SearchCommand implements Callable<Integer> {
     private static final int NEAREST = 100;
     private static final int BATCH = 1_000;
-    private static final int WARM_UP = 2_000;
     private static final double MICROS = 1e6;
-    private static final double NANOS_PER_MICRO = 1e3;
 
-    /** Redis rounds coordinates to 0.6 m at most. */
-    private static final double ROUNDING_METRES = 0.7;
+    /** Redis rounds coordinates to 0.6 m at most, and the node distances to 0.1 m. */
+    private static final double ROUNDING_METRES = 0.8;
+
+    private static final List<String> INDEXES = List.of("quadtree", "geohash");
 
     @Option(names = "--points", paramLabel = "N", description = "(${DEFAULT-VALUE})")
     private int points = 1_000_000;
@@ -51,54 +49,58 @@ final class SearchCommand implements Callable<Integer> {
             description = "random searches whose results are compared (${DEFAULT-VALUE})")
     private int compared = 10_000;
 
+    @Option(
+            names = "--searches",
+            paramLabel = "N",
+            description = "for each radius and index, after as many to warm up (${DEFAULT-VALUE})")
+    private int searches = 10_000;
+
     private final Random random = new Random(11);
     private final Figures figures = new Figures();
     private Coordinates[] places = {};
 
-    /** All points are wanted. */
-    private enum Everybody implements CircleSearch.Members {
-        ALL;
-
-        @Override
-        public boolean isEachWanted() {
-            return true;
-        }
-
-        @Override
-        public boolean isWanted(int member) {
-            return true;
-        }
-
-        @Override
-        public int compare(int member, int other) {
-            return Integer.compare(member, other);
-        }
-    }
-
     @Override
     public Integer call() {
         places = DensePlaces.of(points, random);
-        PointIndex quadtree = new Quadtree();
-        PointIndex geohash = new GeohashRows();
-        for (int i = 0; i < points; i++) {
-            quadtree.add(places[i].geohash(), i);
-            geohash.add(places[i].geohash(), i);
-        }
         figures.number("points", (long) points);
-        try (Scratch scratch = Scratch.make();
-                OwnRedis redis = new OwnRedis(scratch.path())) {
+        try (Subject node = Subject.at("");
+                OwnRedis redis = new OwnRedis(node.directory())) {
             load(redis);
-            measure("500m", 500, 2_000, quadtree, geohash, redis);
-            measure("5km", 5_000, 100, quadtree, geohash, redis);
-            measure("20km", 20_000, 10, quadtree, geohash, redis);
+            load(node);
+            measure("500m", 500, node, redis, Math.max(1, searches / 5));
+            measure("5km", 5_000, node, redis, Math.max(1, searches / 100));
+            measure("20km", 20_000, node, redis, Math.max(1, searches / 1_000));
             for (int i = 0; i < compared; i++) {
-                compare(i % 2 == 0 ? quadtree : geohash, redis);
+                compare(node, INDEXES.get(i % INDEXES.size()), redis);
             }
         }
         figures.number("compared", (long) compared)
                 .text("jdk", Runtime.version().toString())
                 .print(System.out);
         return 0;
+    }
+
+    private void load(Subject node) {
+        Asker asker = new Asker();
+        List<URI> batch = List.of(URI.create("http://" + node.address() + "/v1/businesses/batch"));
+        for (int from = 0; from < points; from += BATCH) {
+            StringJoiner body = new StringJoiner(",", "{\"businesses\":[", "]}");
+            for (int i = from; i < Math.min(points, from + BATCH); i++) {
+                body.add(
+                        String.format(
+                                Locale.ROOT,
+                                "{\"business_id\":\"%d\",\"name\":\"Shop\",\"category\":\"shop\","
+                                        + "\"latitude\":%.7f,\"longitude\":%.7f}",
+                                i,
+                                places[i].latitude(),
+                                places[i].longitude()));
+            }
+            asker.accepted("POST", batch, body.toString());
+        }
+        String world = node.get("/v1/search/within?bbox=-180,-90,180,90&limit=1");
+        if (new JsonObject(world).getInteger("total", 0) != points) {
+            throw new BenchException("the node lacks some of the points: " + world);
+        }
     }
 
     private void load(OwnRedis redis) {
@@ -113,46 +115,37 @@ final class SearchCommand implements Callable<Integer> {
         }
     }
 
-    private void measure(
-            String name,
-            int radius,
-            int searches,
-            PointIndex quadtree,
-            PointIndex geohash,
-            OwnRedis redis) {
-        double own = micros(quadtree, radius);
-        double before = redis.cpuSeconds();
-        IntStream.range(0, searches).forEach(i -> ask(redis, anywhere(), radius));
-        double theirs = (redis.cpuSeconds() - before) * MICROS / searches;
-        figures.number("quadtree_" + name + "_us", own)
-                .number("geohash_" + name + "_us", micros(geohash, radius))
-                .number("redis_" + name + "_us", theirs)
-                .number("ratio_" + name, theirs / own);
+    /** Redis gets fewer searches, since it needs up to half a second for one. */
+    private void measure(String name, int radius, Subject node, OwnRedis redis, int ofRedis) {
+        double theirs = micros(redis::cpuSeconds, ofRedis, () -> ask(redis, anywhere(), radius));
+        figures.number("redis_" + name + "_us", theirs);
+        for (String index : INDEXES) {
+            Runnable search = () -> search(node, index, anywhere(), radius);
+            IntStream.range(0, searches).forEach(i -> search.run());
+            double own = micros(() -> node.cpuSeconds().orElseThrow(), searches, search);
+            figures.number(index + "_" + name + "_us", own);
+            if (index.equals(INDEXES.get(0))) {
+                figures.number("ratio_" + name, theirs / own);
+            }
+        }
     }
 
-    /** CPU time of a search, after some to warm up. */
-    private double micros(PointIndex index, int radius) {
-        IntConsumer search =
-                i -> {
-                    CircleSearch one = search(index, anywhere(), radius);
-                    one.nearest(CircleSearch.Start.NEAREST, NEAREST);
-                    one.count();
-                };
-        IntStream.range(0, WARM_UP).forEach(search);
-        long before = cpuNanos();
-        IntStream.range(0, WARM_UP).forEach(search);
-        return (cpuNanos() - before) / NANOS_PER_MICRO / WARM_UP;
+    /** The CPU time of a server for one search; the next is sent when one is answered. */
+    private static double micros(DoubleSupplier cpuSeconds, int count, Runnable search) {
+        double before = cpuSeconds.getAsDouble();
+        IntStream.range(0, count).forEach(i -> search.run());
+        return (cpuSeconds.getAsDouble() - before) * MICROS / count;
     }
 
-    private void compare(PointIndex index, OwnRedis redis) {
+    private void compare(Subject node, String index, OwnRedis redis) {
         Coordinates centre = anywhere();
         int radius = 1 + random.nextInt(2_000);
-        List<Found> own =
-                search(index, centre, radius).nearest(CircleSearch.Start.NEAREST, NEAREST);
+        JsonArray own =
+                new JsonObject(search(node, index, centre, radius)).getJsonArray("businesses");
         List<Double> theirs = ask(redis, centre, radius);
         for (int i = 0; i < Math.max(own.size(), theirs.size()); i++) {
             // A point on the edge may be in one circle and not in the other.
-            double metres = i < own.size() ? own.get(i).metres() : radius;
+            double metres = i < own.size() ? own.getJsonObject(i).getDouble("distance_m") : radius;
             double other = i < theirs.size() ? theirs.get(i) : radius;
             if (Math.abs(metres - other) > ROUNDING_METRES) {
                 throw new BenchException(
@@ -188,8 +181,22 @@ final class SearchCommand implements Callable<Integer> {
                 .stream().map(one -> Double.valueOf((String) ((List<?>) one).get(1))).toList();
     }
 
-    private static CircleSearch search(PointIndex index, Coordinates centre, int radius) {
-        return new CircleSearch(index, new Circle(centre, radius), Everybody.ALL);
+    private static String search(Subject node, String index, Coordinates centre, int radius) {
+        String answer =
+                node.get(
+                        String.format(
+                                Locale.ROOT,
+                                "/v1/search/nearby?latitude=%.7f&longitude=%.7f&radius=%d"
+                                        + "&limit=%d&index=%s",
+                                centre.latitude(),
+                                centre.longitude(),
+                                radius,
+                                NEAREST,
+                                index));
+        if (!answer.startsWith("{\"total\":")) {
+            throw new BenchException("the node answers " + answer);
+        }
+        return answer;
     }
 
     /** Searches begin where the points are. */
@@ -199,9 +206,5 @@ final class SearchCommand implements Callable<Integer> {
 
     private static String degrees(double value) {
         return String.format(Locale.ROOT, "%.7f", value);
-    }
-
-    private static long cpuNanos() {
-        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 }

@@ -119,7 +119,7 @@ record Figure(String title, String step, String key, List<Peer> peers) {
         String title =
                 "nearest 100 of 1,000,000 points within "
                         + radius
-                        + ", and their count, without HTTP: processor time, us";
+                        + ", and their count, over HTTP: processor time, us";
         Peer redis = new Peer("Redis", "search", "redis_" + key + "_us");
         return new Figure(title, "search", "quadtree_" + key + "_us", List.of(redis));
     }
