@@ -62,6 +62,11 @@ class BookingMutantsTest {
         assertEquals(Optional.empty(), PaymentSimulation.run(seed));
     }
 
+    @Seeds(20)
+    void changesAndTheFrontDeskLeaveEachGuestWithThePriceOfTheStay(long seed) {
+        assertEquals(Optional.empty(), FrontDeskSimulation.run(seed));
+    }
+
     @TestFactory
     Stream<DynamicTest> plantedBugsAmongGuests() {
         return find(

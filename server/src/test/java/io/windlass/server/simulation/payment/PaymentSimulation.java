@@ -23,7 +23,7 @@ import java.util.Set;
 public final class PaymentSimulation {
 
     /** Later than any date that accidents have set the clock to. */
-    private static final long JUMP_NANOS = 10 * 3_600 * Scheduler.SECOND;
+    static final long JUMP_NANOS = 10 * 3_600 * Scheduler.SECOND;
 
     /** A payment that a hotel orders is one frame with its seller. */
     public static final int FRAME_BYTES_MIN = 8 << 10;
@@ -69,7 +69,7 @@ public final class PaymentSimulation {
                 new PaymentFeature(settings, kept));
     }
 
-    private static Drawn drawn(Chance chance) {
+    static Drawn drawn(Chance chance) {
         Drawn drawn = Drawn.of(chance.fork());
         while (drawn.first().log().frameBytesMax() < FRAME_BYTES_MIN) {
             drawn = Drawn.of(chance.fork());
