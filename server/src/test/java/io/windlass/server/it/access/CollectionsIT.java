@@ -83,6 +83,7 @@ class CollectionsIT {
         for (String path : List.of("/v1/hotels/{hotel_id}", "/v1/users/{user_id}")) {
             send(http, "PUT", path, target(path), "");
         }
+        succeeds(http.post("/v1/leaderboards", json("{'id':'chess'}")));
         http.put("/v1/receivers/ops", body("/v1/receivers/{name}", "put", "ops")).expect(200);
         return http;
     }

@@ -24,6 +24,9 @@ final class KnownGaps {
                             "It creates an item of another collection",
                             "reservations/draft *, payments/{payment_id}/refunds *,"
                                     + " reconciliations/run *"),
+                    Map.entry(
+                            "Resets make them; the list has a limit, but no cursor",
+                            "leaderboards/{id}/seasons *"),
                     Map.entry("A report is immutable", "reconciliations change end"),
                     Map.entry(
                             "The list was released as a bare array",
