@@ -94,9 +94,10 @@ class ShellConsoleIT {
     void aWebhookIsAddedAndItsFailureNeedsAttention(int width) {
         String name = "w" + width;
         signIn(OWNER.text(), "/", width).goesTo("Webhooks").clicks("Add webhook");
-        user.fills("Name", name).fills("URL", owner.base() + "/health/live").fills("Events", "<");
-        user.clicks("Add webhook").browser().await("document.activeElement.name === 'events'");
-        user.findsNoFault("field-error").fills("Events", "shop.*").clicks("Add webhook");
+        user.fills("Name", name).fills("URL", "ftp://localhost/").fills("Events", "shop.*");
+        user.clicks("Add webhook").browser().await("document.activeElement.name === 'url'");
+        user.findsNoFault("field-error").fills("URL", owner.base() + "/health/live");
+        user.clicks("Add webhook");
         user.sees("whsec_").clicks("Done").sees("No event has matched yet.");
         String message = "{\"message_id\":\"" + name + "\",\"event\":\"shop.opened\",\"data\":{}}";
         owner.post("/v1/webhooks/announcements", message).has("/webhooks", "1");
