@@ -2,13 +2,16 @@
 import { session } from './core/session.js';
 import { cluster } from './systems/cluster.js';
 import { keys } from './systems/keys.js';
+import { hotels } from './systems/money/hotels.js';
+import { payments } from './systems/money/payments.js';
+import { wallet } from './systems/money/wallet.js';
 import { webhooks } from './systems/webhooks.js';
 
 /** @typedef {import('./core/router.js').Section} Section */
 
 /** @type {Record<string, Section[]>} */
 export const GROUPS = {
-  Money: [],
+  Money: [wallet, payments, hotels],
 
   Apps: [],
 

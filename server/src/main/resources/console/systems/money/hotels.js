@@ -1,0 +1,85 @@
+/** The section of hotels. */
+import { curl, find, get, send, url, withQuery } from '../../core/api.js';
+import { action, invalid } from '../../core/forms.js';
+import { count, list } from '../../core/list.js';
+import { go, query } from '../../core/router.js';
+import { readPrefix } from '../../core/session.js';
+import { card, empty, html, id, link, nothing, sectionHeading, table } from '../../core/ui.js';
+import { counted, currencyField, page, to } from './common.js';
+import { hotelFields, hotelPage } from './hotel.js';
+import { GUEST, STAY, reservationPage } from './reservations.js';
+
+/** @typedef {import('../../core/api.js').Json} Json */
+
+const ALL = [GUEST, { label: 'Hotel', cell: (/** @type {Json} */ row) => to('hotel', row.hotel_id) }, ...STAY];
+
+const create = () => action({
+  label: 'Add hotel', grant: 'hotel:operate', style: 'primary',
+  fields: async () => [{ name: 'hotel_id', label: 'Id', value: readPrefix('hotel') }, ...hotelFields(),
+    await currencyField()],
+  async run({ hotel_id: name, ...values }) {
+    if (await find(url`/v1/hotels/${name}`)) throw invalid('hotel_id', 'A hotel has this id already.');
+    await send('PUT', url`/v1/hotels/${name}`, values);
+    return { message: 'The hotel is added.', href: page.hotel(name) };
+  },
+});
+
+async function listing() {
+  // Earlier versions sent a guest from the checkout page to this address.
+  if (location.pathname === '/console/hotel') {
+    go(query('reservation') ? page.reservation(query('reservation')) : '/console/hotels', true);
+  }
+  return html`${sectionHeading(hotels, create())}${await list({
+    path: '/v1/hotels', member: 'hotels',
+    filters: [{ name: 'prefix', label: 'Id begins with', value: readPrefix('hotel') }],
+    none: empty('No hotels yet. Add one, then its room types.'),
+    columns: [
+      { label: 'Hotel', cell: (row) => link(page.hotel(row.hotel_id), row.name) },
+      { label: 'Id', cell: (row) => id(row.hotel_id) },
+      { label: 'Currency', cell: (row) => row.currency },
+      { label: 'Time zone', cell: (row) => row.time_zone },
+      { label: 'Overbooking', number: true, cell: (row) => `${row.overbooking_percent} %` },
+    ],
+  })}`;
+}
+
+async function reservationList() {
+  const [stuck, all] = await Promise.all([find('/v1/reservations/stuck'), list({
+    path: '/v1/reservations', member: 'reservations', columns: ALL,
+    filters: [{ name: 'email', label: 'Guest\'s email' }, { name: 'account_id', label: 'Paid by the account' }],
+    none: empty('No reservations yet. Choose a hotel to book a room.'),
+  })]);
+  return html`${sectionHeading(hotels, create())}${stuck?.reservations.length > 0
+    ? card('Refunds that have not reached the guest', table('Stuck refunds', ALL, stuck.reservations))
+    : nothing}${all}`;
+}
+
+async function attention() {
+  const stuck = (await get('/v1/reservations/stuck')).reservations;
+  return stuck.length === 0 ? []
+    : [{ text: `${counted(stuck.length, 'reservation')} with a stuck refund`, href: '/console/hotels/reservations' }];
+}
+
+/** @param {string} name */
+async function search(name) {
+  const [hotel, stay] = await Promise.all([find(url`/v1/hotels/${name}`), find(url`/v1/reservations/${name}`)]);
+  return [hotel && { text: `Hotel ${hotel.name}`, href: page.hotel(name) },
+    stay && { text: `Reservation of ${stay.guest.name}`, href: page.reservation(name) }];
+}
+
+/** @type {import('../../core/router.js').Section} */
+export const hotels = {
+  name: 'hotels', alias: 'hotel', title: 'Hotels', system: 'hotel', manual: 'hotel',
+  icon: 'M3 5v14M3 16h18v3M21 16v-4a3 3 0 0 0-3-3h-7v7M7 12h.5',
+  purpose: 'Rooms by the night, paid from the wallet or by card.',
+  pages: [
+    { path: '', tab: 'Hotels', view: listing },
+    { path: 'reservations', tab: 'Reservations', view: reservationList },
+    { path: 'hotels/:name', view: hotelPage },
+    { path: 'reservations/:name', view: reservationPage },
+  ],
+  command: () => curl('PUT', '/v1/hotels/h1', { name: 'Harbour', currency: 'USD' }),
+  count: () => count(withQuery('/v1/hotels', { prefix: readPrefix('hotel') }), 'hotels', ['hotel', 'hotels']),
+  attention,
+  search,
+};

@@ -1,0 +1,135 @@
+/** One payment, from the charge to the payout. */
+import { get, send, url } from '../../core/api.js';
+import { action } from '../../core/forms.js';
+import {
+  badge, card, columns, facts, heading, html, id, link, money, nothing, source, table, time, timeline,
+} from '../../core/ui.js';
+import { STATUS, amountColumn, isZero, metadataOf, outcome, page, status, to, unlessZero } from './common.js';
+
+/** @typedef {import('../../core/api.js').Json} Json */
+
+const HOTEL = 'hotel:';
+const path = (/** @type {string} */ name) => url`/v1/payments/${name}`;
+
+/** @type {import('../../core/forms.js').Field} */
+export const TEST_CARD = { name: 'card', label: 'Test card', options: [['pays', 'pays'], ['declined', 'is declined'],
+  ['times_out', 'pays, but the provider does not answer']] };
+
+/** The status, or what has happened to the money since the payment succeeded. @param {Json} payment */
+export function paymentBadge({ status: word, amount, refunded, disputed, charged_back: lost }) {
+  if (!isZero(disputed)) return status('DISPUTED');
+  if (!isZero(lost)) return status('CHARGED_BACK');
+  if (word !== 'SUCCEEDED' || isZero(refunded)) return status(word);
+  return badge(refunded === amount ? 'refunded' : 'partly refunded');
+}
+
+/** An open dispute is bad news, unlike an open account. @param {Json} dispute */
+export const disputeBadge = (dispute) => (dispute.status === 'OPEN' ? badge('open', 'bad') : status(dispute.status));
+
+/** @param {string} name @param {string} [style] */
+export const retry = (name, style) => action({
+  label: 'Retry', grant: 'payments:operate', style, fields: [{ name: 'reason', label: 'Reason' }],
+  about: 'Asks the provider for the outcome again. The buyer is not charged again.',
+  run: (values) => send('POST', `${path(name)}/retry`, values)
+    .then(() => ({ message: 'The node asks the provider again.' })),
+});
+
+/** @param {Json} payment @param {Json} order */
+const refund = ({ payment_id: name, currency }, order) => action({
+  label: 'Refund', grant: 'payments:write', style: 'small',
+  about: `${money(order.refunded)} of ${money(order.amount, currency)} is refunded so far. A refund cannot be undone.`,
+  fields: [{ name: 'amount', label: 'Amount', value: isZero(order.refunded) ? order.amount : '' }],
+  async run({ amount }, key) {
+    const answer = await send('POST', `${path(name)}/refunds`, { refund_id: key, order_id: order.order_id, amount });
+    return outcome(answer.status, 'refund', `${money(answer.amount, currency)} is refunded.`);
+  },
+});
+
+/** @param {Json} order */
+const deliver = (order) => action({
+  label: 'Mark delivered', grant: 'payments:write', style: 'small',
+  about: 'The money of the order becomes payable to its seller, less your fee.',
+  run: () => send('POST', url`/v1/orders/${order.order_id}/delivered`, {})
+    .then(() => ({ message: 'The order is delivered.' })),
+});
+
+/** A hotel delivers and refunds by its reservation. @param {Json} payment @param {Json} order */
+function orderActions(payment, order) {
+  if (order.seller_id.startsWith(HOTEL)) {
+    return link(page.reservation(payment.payment_id.replace(/-\d+$/, '')), 'Reservation');
+  }
+  if (payment.status !== 'SUCCEEDED' || order.refunded === order.amount) return nothing;
+  return [order.status === 'PAID' ? deliver(order) : nothing, refund(payment, order)];
+}
+
+/** @param {Json} payment */
+function changes({ payment_id: name, status: word, provider, checkout_url: checkout }) {
+  if (['UNKNOWN', 'PROCESSING'].includes(word)) return retry(name);
+  if (word !== 'REQUIRES_ACTION') return nothing;
+  return [
+    action({
+      label: 'Cancel payment', grant: 'payments:write', style: 'danger', about: 'The buyer can no longer pay.',
+      run: () => send('POST', `${path(name)}/cancel`, {}).then(() => ({ message: 'The payment is cancelled.' })),
+    }),
+    checkout ? html`<a class="button" href=${checkout}>Open checkout page</a>` : nothing,
+    provider === 'sandbox' ? action({
+      label: 'Pay with a test card', grant: 'payments:write', style: 'primary', fields: [TEST_CARD],
+      run: (values) => send('POST', url`/sandbox/payments/${name}/pay`, values).then(() => ({})),
+    }) : nothing,
+  ];
+}
+
+/** The last steps: a payout belongs to a seller, not to one payment. @param {Json} payment @param {Json} order */
+function settlement({ currency }, order) {
+  const seller = to('seller', order.seller_id);
+  if (order.status === 'DELIVERED') {
+    return [{ title: 'Delivered', detail: html`What is left of ${id(order.order_id)} after your fee became payable to
+      ${seller}, whose page has the payouts.` }];
+  }
+  return order.status === 'PAID' && order.refunded !== order.amount ? [{ title: 'Waiting for delivery',
+    detail: html`The order of ${money(order.amount, currency)} can then be paid out to ${seller}.` }] : [];
+}
+
+/** @param {Json} payment @param {Json[]} refunds @param {Json[]} disputes */
+function story(payment, refunds, disputes) {
+  const dated = [
+    ...payment.attempts.map((/** @type {Json} */ one) => ({ title: 'Charge', at: one.time,
+      detail: html`${one.result}${one.retry_at && html`; next attempt at ${time(one.retry_at)}`}` })),
+    ...refunds.map((one) => ({ title: html`Refund of ${money(one.amount, one.currency)} ${status(one.status)}`,
+      at: one.created_at, detail: html`${id(one.refund_id)} ${one.last_result}` })),
+    ...disputes.map((one) => ({ title: html`Dispute of ${money(one.amount, one.currency)} ${disputeBadge(one)}`,
+      at: one.created_at, detail: one.reason })),
+  ].sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
+  const waiting = { title: 'Waiting for the buyer', detail: html`The page expires at ${time(payment.expires_at)}.` };
+  return timeline([{ title: 'Created', detail: `For the buyer ${payment.buyer}` }, ...dated,
+    ...payment.status === 'REQUIRES_ACTION' ? [waiting] : [],
+    ...payment.orders.flatMap((/** @type {Json} */ order) => settlement(payment, order))]);
+}
+
+/** @type {import('../../core/router.js').View} */
+export async function paymentPage({ name }) {
+  const payment = await get(path(name));
+  const { currency } = payment;
+  const own = { payment_id: name, limit: 1000 };
+  // This filter scans the archive, so it is asked only if it can find something.
+  const hasRefunds = payment.status !== 'SUCCEEDED' || payment.orders.some(
+    (/** @type {Json} */ order) => !isZero(order.refunded) || !isZero(order.refunds_failed));
+  const [{ refunds }, { disputes }] = await Promise.all([
+    hasRefunds ? get('/v1/refunds', own) : { refunds: [] }, get('/v1/disputes', own)]);
+  return html`${heading(html`${money(payment.amount, currency)} ${paymentBadge(payment)}`, {
+    parents: [{ text: 'Payments', href: '/console/payments' }], about: id(name), actions: changes(payment) })}
+  ${columns(card('Timeline', story(payment, refunds, disputes)), card('Payment', facts({
+    Buyer: link(url`/console/payments?buyer=${payment.buyer}`, payment.buyer), Description: payment.description,
+    Provider: `${payment.provider}, ${payment.mode} mode`, Refunded: unlessZero(payment.refunded, currency),
+    Disputed: unlessZero(payment.disputed, currency), 'Charged back': unlessZero(payment.charged_back, currency),
+    Correction: unlessZero(payment.correction, currency), 'Provider\'s fee': unlessZero(payment.provider_fee, currency),
+    ...metadataOf(payment.metadata),
+  })))}
+  ${card('Orders', table('Orders', [
+    { label: 'Order', cell: (row) => html`${id(row.order_id)} ${row.description}` },
+    amountColumn('Amount'), amountColumn('Refunded', 'refunded'), STATUS,
+    { label: 'Seller', cell: (row) => to('seller', row.seller_id) },
+    { label: '', cell: (row) => html`<div class="row">${orderActions(payment, row)}</div>` },
+  ], payment.orders.map((/** @type {Json} */ order) => ({ ...order, currency }))))}
+  ${source(path(name), payment)}`;
+}

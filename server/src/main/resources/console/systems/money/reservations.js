@@ -1,0 +1,156 @@
+/** Reservations, from the draft to the check-out. */
+import { find, get, send, url } from '../../core/api.js';
+import { action } from '../../core/forms.js';
+import {
+  badge, card, columns, facts, heading, html, id, link, money, nothing, notice, source, table, time, timeline,
+} from '../../core/ui.js';
+import { STATUS, accountField, amountColumn, counted, isZero, outcome, page, status, to } from './common.js';
+
+/** @typedef {import('../../core/api.js').Json} Json */
+
+const path = (/** @type {Json} */ stay) => url`/v1/reservations/${stay.reservation_id}`;
+const isRefused = (/** @type {string} */ word) => ['OPEN', 'FAILED'].includes(word);
+const moneyBadge = (/** @type {string} */ word) => (word === 'OPEN' ? badge('refused', 'bad') : status(word));
+
+/** @type {import('../../core/ui.js').Column} */
+export const GUEST = { label: 'Guest', cell: (row) => link(page.reservation(row.reservation_id), row.guest.name) };
+
+/** @type {import('../../core/ui.js').Column[]} */
+export const STAY = [
+  STATUS,
+  { label: 'Rooms', cell: (row) => `${row.rooms} × ${row.room_type}` },
+  { label: 'Check-in', cell: (row) => html`<time>${row.check_in}</time>` },
+  { label: 'Check-out', cell: (row) => html`<time>${row.check_out}</time>` },
+  amountColumn('Total', 'total'),
+];
+
+/** @param {Json} stay @param {string} label @param {string} about @param {string} message @param {string} [style] */
+const desk = (stay, label, about, message, style) => action({
+  label, about, style, grant: `hotel:write:${stay.hotel_id}`,
+  run: () => send('POST', `${path(stay)}/${label.toLowerCase().replace(' ', '-')}`, {}).then(() => ({ message })),
+});
+
+/** @param {Json} stay @param {string} style */
+export const checkIn = (stay, style) => (
+  desk(stay, 'Check in', `${stay.guest.name} has arrived.`, 'The guest is checked in.', style));
+
+/** @param {Json} stay */
+const payFromWallet = ({ reservation_id, hotel_id: hotel, total, currency }) => action({
+  label: 'Pay from wallet', grant: `hotel:write:${hotel}`, style: 'primary',
+  about: `Debits the account with ${money(total, currency)}.`,
+  fields: async () => [await accountField({ name: 'account_id', label: 'Account' })],
+  run: async (values) => outcome((await send('POST', '/v1/reservations', { reservation_id, ...values })).status,
+    'payment', 'The reservation is paid.'),
+});
+
+/** @param {Json} stay */
+const payByCard = ({ reservation_id, hotel_id: hotel, total, currency }) => action({
+  label: 'Pay by card', grant: `hotel:write:${hotel}`,
+  about: `Opens the provider's checkout page for ${money(total, currency)}, which leads back here.`,
+  async run() {
+    const back = location.origin + page.reservation(reservation_id);
+    const answer = await send('POST', '/v1/reservations', { reservation_id, return_url: back });
+    if (!answer.checkout_url) return outcome(answer.status, 'payment', 'The reservation is paid.');
+    location.assign(answer.checkout_url);
+    return {};
+  },
+});
+
+/** After the arrival only the hotel can cancel. @param {Json} stay @param {boolean} hasBegun */
+const cancel = (stay, hasBegun) => action({
+  label: 'Cancel reservation', grant: `hotel:${hasBegun ? 'operate' : 'write'}:${stay.hotel_id}`, style: 'danger',
+  about: 'Frees the rooms. This cannot be undone.',
+  async fields() {
+    const trial = async (/** @type {string} */ by) => {
+      const refund = await send('POST', `${path(stay)}/cancel?dry_run=true`, { by }).then(
+        (answer) => `: refunds ${money(answer.refund, stay.currency)}`, () => '');
+      return /** @type {[string, string]} */ ([by, `the ${by}${refund}`]);
+    };
+    const options = await Promise.all((hasBegun ? ['hotel'] : ['guest', 'hotel']).map(trial));
+    return [{ name: 'by', label: 'Cancelled by', options }, { name: 'reason', label: 'Reason', optional: true }];
+  },
+  async run(values) {
+    const answer = await send('POST', `${path(stay)}/cancel`, values);
+    const word = answer.refund_status ?? answer.status;
+    const refund = isZero(answer.refund) ? '' : ` The refund is ${money(answer.refund, stay.currency)}.`;
+    return outcome(word, 'refund', `The reservation is cancelled.${refund}`);
+  },
+});
+
+/** @param {Json} stay */
+const retryRefund = (stay) => action({
+  label: 'Retry refund', grant: `hotel:operate:${stay.hotel_id}`, style: 'primary',
+  fields: async () => [await accountField({ name: 'account_id', label: 'To another account', optional: true })],
+  run: (values) => send('POST', `${path(stay)}/refund`, values)
+    .then(() => ({ message: 'The refund is sent again.', tone: '' })),
+});
+
+/** @param {Json} stay */
+function changes(stay) {
+  switch (stay.status) {
+    case 'DRAFT':
+    case 'PENDING':
+      return [cancel(stay, false), payByCard(stay), payFromWallet(stay)];
+    case 'PAID':
+      return [cancel(stay, false), desk(stay, 'No show', 'Frees the rooms and refunds nothing.',
+        'The no-show is recorded.'), checkIn(stay, 'primary')];
+    case 'CHECKED_IN':
+      return [cancel(stay, true),
+        desk(stay, 'Check out', 'Frees the rooms and refunds nothing.', 'The guest is checked out.', 'primary')];
+    default:
+      return ['CHECKED_OUT', 'NO_SHOW'].includes(stay.status) ? [cancel(stay, true)] : [];
+  }
+}
+
+/** @param {Json} stay */
+function story(stay) {
+  const { currency, transaction_id: transfer } = stay;
+  const paidWith = to('payment', stay.payment_id)
+    ?? (transfer && id(transfer, page.transfer({ transaction_id: transfer })));
+  const payment = paidWith
+    && { title: stay.payment_id ? 'Payment by card' : 'Payment from the wallet', detail: paidWith };
+  const movements = stay.movements?.map((/** @type {Json} */ one) => ({
+    title: html`${one.kind === 'payment' ? 'Payment' : 'Refund'} of ${money(one.amount, currency)}
+      ${moneyBadge(one.status)}`,
+    detail: to('account', one.account_id) ?? id(one.reference, url`/console/search?q=${one.reference}`),
+  }));
+  const waits = ['DRAFT', 'PENDING'].includes(stay.status);
+  const words = stay.status.toLowerCase().replace('_', ' ');
+  return timeline([
+    { title: 'Booked', detail: `${counted(stay.nights.length, 'night')} for ${money(stay.total, currency)}` },
+    ...movements ?? [payment],
+    waits ? { title: 'Waiting for the payment',
+      detail: stay.held_until && html`The rooms are held until ${time(stay.held_until)}.` }
+      : { title: words[0].toUpperCase() + words.slice(1) },
+    !movements && !isZero(stay.refund) && {
+      title: html`Refund of ${money(stay.refund, currency)} ${stay.refund_status && moneyBadge(stay.refund_status)}` },
+  ].filter(Boolean));
+}
+
+/** @type {import('../../core/router.js').View} */
+export async function reservationPage({ name }) {
+  const stay = await get(url`/v1/reservations/${name}`);
+  const { currency, guest, pending_change: change } = stay;
+  const hotel = await find(url`/v1/hotels/${stay.hotel_id}`);
+  const isStuck = isRefused(stay.refund_status) || stay.movements?.some(
+    (/** @type {Json} */ one) => one.kind !== 'payment' && isRefused(one.status));
+  const lines = [...stay.nights.map((/** @type {Json} */ one) => (
+    { name: `Night of ${one.date}${stay.rooms > 1 ? ', each room' : ''}`, amount: one.rate })),
+  ...stay.taxes ?? [], { name: 'Total', amount: stay.total }];
+  return html`${heading(html`${guest.name} ${status(stay.status)}`, {
+    parents: [{ text: 'Hotels', href: '/console/hotels' },
+      { text: 'Reservations', href: '/console/hotels/reservations' }],
+    about: id(name), actions: [changes(stay), isStuck ? retryRefund(stay) : nothing] })}
+  ${isStuck ? notice('A refund has not reached the guest.', 'bad') : nothing}
+  ${change && notice(`A change to ${change.rooms} × ${change.room_type} from ${change.check_in} to ${change.check_out}
+    waits for its payment.`, 'warn')}
+  ${columns(card('Stay', facts({
+    Hotel: hotel ? link(`${page.hotel(stay.hotel_id)}?date=${stay.check_in}`, hotel.name) : id(stay.hotel_id),
+    Rooms: `${stay.rooms} × ${stay.room_type}`, 'Check-in': stay.check_in, 'Check-out': stay.check_out,
+    Email: guest.email && link(url`/console/hotels/reservations?email=${guest.email}`, guest.email),
+    Charge: stay.charge_status && status(stay.charge_status),
+  })), card('Timeline', story(stay)))}
+  ${card('Price', table('Price', [{ label: 'Item', cell: (row) => row.name },
+    { label: 'Amount', number: true, cell: (row) => money(row.amount, currency) }], lines))}
+  ${source(path(stay), stay)}`;
+}

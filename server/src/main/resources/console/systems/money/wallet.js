@@ -1,0 +1,110 @@
+/** The section of the wallet, with its live events and its trial balance. */
+import { curl, find, get, url, withQuery } from '../../core/api.js';
+import { filters } from '../../core/forms.js';
+import { count } from '../../core/list.js';
+import { query } from '../../core/router.js';
+import { readPrefix } from '../../core/session.js';
+import {
+  badge, card, empty, html, id, money, number, part, sectionHeading, source, table, time,
+} from '../../core/ui.js';
+import { accountList, accountPage, openAction } from './accounts.js';
+import { amountColumn, counted, isZero, page, to } from './common.js';
+import { PARTIES, holdAction, holdList, holdPage, transferAction, transferList, transferPage } from './transfers.js';
+
+/** @typedef {import('../../core/api.js').Json} Json */
+
+const SHOWN = 25;
+const READ = 1000;
+const LATE_MILLIS = 30_000;
+const BUSINESS_EVENTS = 'transfer.*,hold.*,account.*';
+
+/** The events that this tab has read, newest first. @type {{account: string, cut: string, events: Json[]}} */
+let tail = { account: '', cut: 'now', events: [] };
+
+/** Reads on from the last event. A tab that falls behind skips to the present. */
+async function newEvents() {
+  const account = query('account_id');
+  const before = tail.account === account ? tail : { cut: 'now', events: [] };
+  const read = await get('/v1/events', { from: before.cut, account_id: account, types: BUSINESS_EVENTS, limit: READ });
+  const events = [...read.events.reverse(), ...before.events].slice(0, SHOWN);
+  tail = { account, events, cut: read.next_cursor ? 'now' : read.cut };
+  const address = (/** @type {Json} */ row) => (row.type.startsWith('hold') ? page.hold(row) : page.transfer(row));
+  return table('Events', [
+    { label: 'Event', cell: (row) => id(row.type, row.from_account ? address(row) : page.account(row.account_id)) },
+    amountColumn('Amount'),
+    { label: 'Account', cell: (row) => to('account', row.from_account ?? row.account_id) }, PARTIES[1],
+    { label: 'Time', cell: (row) => time(row.time) },
+  ], events.map((event) => ({ ...event.data, type: event.type, time: event.time })),
+  empty('Waiting for the next transfer, hold or change of an account.'));
+}
+
+const live = async () => card('Live events', html`${filters([{ name: 'account_id', label: 'Account' }])}
+  ${await part(newEvents)}<p class="quiet">Above ${number(READ)} events a second, this list skips some.</p>`);
+
+/** @param {Json} transfer */
+const isLate = (transfer) => Date.now() - Date.parse(transfer.time) > LATE_MILLIS;
+
+async function books() {
+  const path = '/v1/audit/trial-balance';
+  const [balance, transit] = await Promise.all([get(path), get('/v1/audit/in-transit')]);
+  const parts = balance.partitions.flatMap((/** @type {Json} */ { partition, currencies }) => (
+    currencies.map((/** @type {Json} */ one) => ({ partition, ...one }))));
+  const currency = { label: 'Currency', cell: (/** @type {Json} */ row) => id(row.currency) };
+  const customers = amountColumn('Customers', 'posted_customers');
+  return html`${card('Trial balance', html`
+    <p class="quiet">All balances of a currency and the money in transit add up to zero.</p>
+    ${table('Trial balance', [currency, customers, amountColumn('In transit', 'in_transit'), amountColumn('Sum', 'sum'),
+    { label: 'Result', cell: (row) => (isZero(row.sum) ? badge('balanced', 'good') : badge('not balanced', 'bad')) },
+  ], balance.totals, empty('No accounts yet.'))}`,
+  balance.balanced ? badge('balanced', 'good') : badge('not balanced', 'bad'))}
+  ${card('Money in transit', table('Money in transit', [
+    { label: 'Transfer', cell: (row) => id(row.transaction_id,
+      page.transfer({ transaction_id: row.transaction_id, from_account: row.coordinator_account })) },
+    amountColumn('Amount'), ...PARTIES,
+    { label: 'Since', cell: (row) => html`${time(row.time)} ${isLate(row) ? badge('late', 'bad') : ''}` },
+  ], transit.rows.slice(0, SHOWN), empty('No transfer is between two partitions.')),
+  counted(transit.total, 'transfer'))}
+  ${balance.partitions.length > 1 ? card('By partition', table('By partition', [
+    { label: 'Partition', cell: (row) => row.partition }, currency,
+    { label: 'Accounts', number: true, cell: (row) => number(row.accounts) }, customers, amountColumn('Sum', 'sum'),
+  ], parts)) : ''}
+  ${source(path, balance)}`;
+}
+
+/** A page of the section. @param {() => Promise<unknown>} content @param {() => unknown} [other] an action */
+const tab = (content, other = openAction) => async () => (
+  html`${sectionHeading(wallet, [other(), transferAction()])}${await part(content)}`);
+
+/** @param {string} name */
+async function search(name) {
+  const [account, found, open] = await Promise.all([find(url`/v1/accounts/${name}`),
+    find('/v1/transfers', { transaction_id: name, limit: SHOWN }), find('/v1/holds', { limit: READ })]);
+  return [account && { text: `Account ${name}`, href: page.account(name) },
+    ...(found?.transfers ?? []).map((/** @type {Json} */ one) => ({ href: page.transfer(one),
+      text: `Transfer of ${money(one.amount, one.currency)} from ${one.from_account} to ${one.to_account}` })),
+    ...(open?.holds ?? []).filter((/** @type {Json} */ one) => one.hold_id === name)
+      .map((/** @type {Json} */ one) => ({ text: `Hold on ${one.from_account}`, href: page.hold(one) }))];
+}
+
+/** @type {import('../../core/router.js').Section} */
+export const wallet = {
+  name: 'wallet', title: 'Wallet', system: 'wallet', manual: 'transfers',
+  icon: 'M4 7v10a2 2 0 0 0 2 2h14V9H6a2 2 0 0 1 0-4h12v4M16 14h.5',
+  purpose: 'Accounts and transfers in a double-entry ledger.',
+  pages: [
+    { path: '', tab: 'Accounts', view: tab(accountList) },
+    { path: 'transfers', tab: 'Transfers', view: tab(transferList) },
+    { path: 'holds', tab: 'Holds', view: tab(holdList, holdAction) },
+    { path: 'events', tab: 'Live events', view: tab(live) },
+    { path: 'trial-balance', tab: 'Trial balance', view: tab(books) },
+    { path: 'accounts/:name', view: accountPage },
+    { path: 'transfers/:name', view: transferPage },
+    { path: 'holds/:name', view: holdPage },
+  ],
+  command: () => curl('PUT', '/v1/accounts/alice', { currency: 'USD' }),
+  count: () => count(withQuery('/v1/accounts', { prefix: readPrefix('wallet') }),
+    'accounts', ['account', 'accounts']),
+  attention: async () => ((await get('/v1/audit/in-transit')).rows.some(isLate)
+    ? [{ text: 'Transfers between partitions are late', href: '/console/wallet/trial-balance' }] : []),
+  search,
+};
