@@ -5,6 +5,7 @@ import { keys } from './systems/keys.js';
 import { hotels } from './systems/money/hotels.js';
 import { payments } from './systems/money/payments.js';
 import { wallet } from './systems/money/wallet.js';
+import { queue } from './systems/queue.js';
 import { webhooks } from './systems/webhooks.js';
 
 /** @typedef {import('./core/router.js').Section} Section */
@@ -15,7 +16,7 @@ export const GROUPS = {
 
   Apps: [],
 
-  Data: [],
+  Data: [queue],
 
   Operations: [webhooks, keys, cluster],
 };

@@ -18,15 +18,19 @@ const COUNTED = 100;
  * @param {unknown} [list.actions] beside the title
  * @param {import('./forms.js').Field[]} [list.filters] named as the parameters of the request
  * @param {Parameters<typeof get>[1]} [list.parameters] further parameters of the request
+ * @param {(row: import('./api.js').Json) => Promise<object>} [list.extend] reads further members of a row
+ * @param {string} [list.cursor] its parameter of the address, where two lists of a page have the same member
  */
-export async function list({ path, member, columns, none, title = '', actions, filters = [], parameters }) {
-  const cursor = `${member}_cursor`;
+export async function list({
+  path, member, columns, none, title = '', actions, filters = [], parameters, extend, cursor = `${member}_cursor`,
+}) {
   const chosen = Object.fromEntries(
     filters.map(({ name, value }) => [name, query(name) || value]).filter(([, value]) => value));
   const isFiltered = filters.some(({ name }) => query(name)) || query(cursor) !== '';
   let content;
   try {
     const page = await get(path, { limit: PAGE, ...parameters, ...chosen, cursor: query(cursor) });
+    await Promise.all(page[member].map(async (/** @type {object} */ row) => Object.assign(row, await extend?.(row))));
     content = html`${table(title || member, columns, page[member], isFiltered ? empty('Nothing matches.') : none)}
       ${query(cursor) || page.next_cursor ? html`<div class="row end">
         ${query(cursor) && html`<a class="button" href=${here({ [cursor]: '' })}>First page</a>`}

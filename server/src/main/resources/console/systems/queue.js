@@ -1,0 +1,43 @@
+/** The message queue. Its pages only read: none polls for a consumer group. */
+import { curl, find, get } from '../core/api.js';
+import { count } from '../core/list.js';
+import { readPrefix } from '../core/session.js';
+import { html, notice, sectionHeading } from '../core/ui.js';
+import { groupPage, groupPath, topicPage, topicPath } from './queue/addresses.js';
+import { groupDetail, groupList } from './queue/groups.js';
+import { messageDetail } from './queue/messages.js';
+import { TOPIC_PAGES, create, hasDeadLetters, topicList } from './queue/topics.js';
+
+/** @typedef {import('../core/api.js').Json} Json */
+
+/** @param {() => Promise<unknown>} list @returns {import('../core/router.js').View} */
+const listing = (list) => async () => html`${sectionHeading(queue, create())}${readPrefix('queue')
+  ? notice(`This key cannot list. Search for a topic or group whose name begins with ${readPrefix('queue')}`)
+  : await list()}`;
+
+async function attention() {
+  const { topics } = await get('/v1/topics');
+  return (await Promise.all(topics.map(async (/** @type {Json} */ { topic }) => (await hasDeadLetters(topic)
+    ? [{ text: `The topic ${topic} has dead letters`, href: `${topicPage(topic)}/dead-letters` }] : [])))).flat();
+}
+
+/** @type {import('../core/router.js').Section} */
+export const queue = {
+  name: 'queue', title: 'Queue', system: 'queue', manual: 'queue',
+  icon: 'M3 7h4v10H3zM10 7h4v10h-4zM17 12h5M19 9l3 3-3 3',
+  purpose: "Topics and consumer groups, over HTTP or for Kafka's clients.",
+  pages: [
+    { path: '', tab: 'Topics', view: listing(topicList) },
+    { path: 'groups', tab: 'Consumer groups', view: listing(groupList) },
+    { path: 'groups/:group', view: groupDetail },
+    { path: 'topics/:topic/messages/:partition/:offset', view: messageDetail, seconds: 0 },
+    ...TOPIC_PAGES,
+  ],
+  command: () => curl('PUT', '/v1/topics/orders', { partitions: 4 }),
+  count: () => count('/v1/topics', 'topics', ['topic', 'topics']),
+  attention,
+  search: async (name) => [
+    await find(topicPath(name)) && { text: `Topic ${name}`, href: topicPage(name) },
+    await find(groupPath(name)) && { text: `Consumer group ${name}`, href: groupPage(name) },
+  ],
+};

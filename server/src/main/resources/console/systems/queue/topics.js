@@ -1,0 +1,179 @@
+/** Topics: their list, and the tabs of one. */
+import { find, get, getToEdit, send } from '../../core/api.js';
+import { action, invalid } from '../../core/forms.js';
+import { list } from '../../core/list.js';
+import {
+  badge, bytes, card, empty, facts, figures, heading, html, id, link, nothing, notice, number, part, source, table,
+  tabs, time,
+} from '../../core/ui.js';
+import { groupPage, topicPage, topicPath } from './addresses.js';
+import { GROUP_COLUMNS, noGroups, withShares } from './groups.js';
+import { messageColumns, messageList, produce } from './messages.js';
+import { partitionsOf, retained, sum } from './read.js';
+
+/** @typedef {import('../../core/api.js').Json} Json */
+
+const GROUPS_MAX = 100;
+const RATE_MILLIS = 10_000;
+
+const sizeOf = (/** @type {Json[]} */ partitions) => bytes(sum(partitions, (row) => row.bytes));
+
+/** @param {string} topic */
+export async function hasDeadLetters(topic) {
+  const page = await find(`${topicPath(topic)}/dead-letters`, { limit: 1 });
+  return Boolean(page?.messages.length || page?.next_cursor);
+}
+
+/** @param {Json} topic */
+function retention({ retention_hours: hours, config = {} }) {
+  if (config['cleanup.policy'] === 'compact') return 'compacted';
+  const millis = Number(config['retention.ms'] ?? hours * 3_600_000);
+  /** @type {[string, number]} */
+  const [unit, size] = /** @type {[string, number][]} */ ([['day', 864e5], ['hour', 36e5], ['minute', 6e4]])
+    .find(([, one]) => millis % one === 0) ?? ['second', 1000];
+  return millis < 0 ? 'for ever' : (millis / size).toLocaleString('en', { style: 'unit', unit, unitDisplay: 'long' });
+}
+
+/** @param {Json} topic @returns {import('../../core/forms.js').Field[]} */
+const fields = (topic) => [
+  { name: 'partitions', label: 'Partitions', hint: 'They can be added but not removed. Adding moves keys.' },
+  { name: 'retention_hours', label: 'Retention in hours' },
+  { name: 'retention_bytes', label: 'Retention in bytes of each partition', optional: true },
+  { name: 'max_deliveries', label: 'Deliveries before a message is a dead letter' },
+].map((field) => ({ ...field, type: 'number', value: topic[field.name] ?? '' }));
+
+export const create = () => action({
+  label: 'Create topic', grant: 'queue:operate', style: 'primary',
+  fields: [{ name: 'topic', label: 'Name' }, ...fields({ partitions: 1, retention_hours: 336, max_deliveries: 5 })],
+  async run({ topic, ...settings }) {
+    if (await find(topicPath(topic))) throw invalid('topic', 'A topic has this name already.');
+    await send('PUT', topicPath(topic), settings);
+    return { message: 'The topic is created.', href: topicPage(topic) };
+  },
+});
+
+export const topicList = () => list({
+  path: '/v1/topics', member: 'topics', none: empty('No topics yet. Create one, or load the sample on the overview.'),
+  extend: async ({ topic }) => ({
+    parts: (await find(`${topicPath(topic)}/partitions`))?.partitions ?? [], isAiling: await hasDeadLetters(topic) }),
+  columns: [
+    { label: 'Topic', cell: (row) => html`${link(topicPage(row.topic), row.topic)}
+      ${row.isAiling ? link(`${topicPage(row.topic)}/dead-letters`, badge('dead letters', 'bad')) : nothing}` },
+    { label: 'Messages', number: true, cell: (row) => number(sum(row.parts, retained)) },
+    { label: 'Size', number: true, cell: (row) => sizeOf(row.parts) },
+    { label: 'Partitions', number: true, cell: (row) => row.partitions },
+    { label: 'Retention', cell: retention },
+  ],
+});
+
+/** The end offsets of the shown topic in the last seconds. @type {{topic: string, at: number, partitions: Json[]}[]} */
+let looks = [];
+
+/** Adds the messages a second to each partition; a rate takes two looks. @param {string} topic
+ * @param {Json[]} partitions */
+function withRates(topic, partitions) {
+  const at = performance.now();
+  looks = [...looks.filter((look) => look.topic === topic && at - look.at < RATE_MILLIS), { topic, at, partitions }];
+  const seconds = (at - looks[0].at) / 1000;
+  return partitions.map((row, i) => ({ ...row,
+    rate: seconds < 0.9 ? NaN : Math.max(0, row.end_offset - looks[0].partitions[i]?.end_offset) / seconds }));
+}
+
+/** @param {string} topic @param {Json[]} partitions */
+const partitionList = (topic, partitions) => card('', table('Partitions', [
+  { label: 'Partition', cell: (row) => link(`${topicPage(topic)}?partition=${row.partition}`, row.partition) },
+  { label: 'Messages', number: true, cell: (row) => number(retained(row)) },
+  { label: 'Size', number: true, cell: (row) => bytes(row.bytes) },
+  { label: 'A second', number: true, cell: (row) => number(row.rate, 1) },
+  { label: 'Start offset', number: true, cell: (row) => number(row.start_offset) },
+  { label: 'End offset', number: true, cell: (row) => number(row.end_offset) },
+], partitions));
+
+/** @param {string} topic */
+async function consumers(topic) {
+  const page = await get('/v1/groups', { limit: GROUPS_MAX });
+  const rows = (await Promise.all(page.groups.map(withShares)))
+    .map((row) => ({ ...row, shares: row.shares.filter((/** @type {Json} */ share) => share.topic === topic) }));
+  return card('', html`${table('Consumer groups', GROUP_COLUMNS, rows.filter((row) => row.shares.length), noGroups())}
+    ${page.next_cursor && notice(html`Only the first ${GROUPS_MAX} groups were searched.
+      ${link('/console/queue/groups', 'See all groups')}`, 'warn')}`);
+}
+
+/** @param {string} topic */
+const redrive = (topic) => action({
+  label: 'Redrive', grant: `queue:operate:${topic}`, about: 'Delivers up to 1,000 dead letters to their groups again.',
+  fields: [{ name: 'reason', label: 'Reason' },
+    { name: 'group', label: 'Consumer group', optional: true, hint: 'By default all groups.' }],
+  async run(values) {
+    const { redriven } = await send('POST', `${topicPath(topic)}/dead-letters/redrive`, values);
+    const message = `${number(redriven)} dead ${redriven === 1 ? 'letter is' : 'letters are'} redriven.`;
+    return { message, tone: redriven > 0 ? 'good' : 'warn' };
+  },
+});
+
+/** @param {string} topic */
+const deadLetters = (topic) => list({
+  title: 'Oldest first', path: `${topicPath(topic)}/dead-letters`, member: 'messages', actions: redrive(topic),
+  none: empty('No dead letters. A message becomes one when a group fails to acknowledge all its deliveries.'),
+  columns: [...messageColumns(topic),
+    { label: 'Group', cell: (row) => link(groupPage(row.group), row.group) },
+    { label: 'Deliveries', number: true, cell: (row) => row.deliveries },
+    { label: 'Reason', cell: (row) => row.reason },
+    { label: 'Since', cell: (row) => time(row.died_at) }],
+});
+
+/** @param {string} topic @param {Json} settings @param {Record<string, string>} headers */
+const changes = (topic, settings, headers) => [
+  action({
+    label: 'Edit', grant: `queue:operate:${topic}`, fields: fields(settings),
+    about: 'A shorter retention deletes older messages.',
+    async run(values) {
+      // The hours are rounded: sending them unchanged would replace an exact retention.ms.
+      const changed = Object.entries({ retention_bytes: null, ...values })
+        .filter(([name, value]) => value !== settings[name]);
+      await send('PUT', topicPath(topic), Object.fromEntries(changed), headers);
+      return { message: 'The topic is saved.' };
+    },
+  }),
+  action({
+    label: 'Purge', grant: `queue:operate:${topic}`, style: 'danger',
+    about: `Deletes all messages of ${topic}, including delayed ones and dead letters. The topic stays.`,
+    run: () => send('DELETE', `${topicPath(topic)}/messages`).then(() => ({ message: 'The topic is purged.' })),
+  }),
+  action({
+    label: 'Delete', grant: `queue:operate:${topic}`, style: 'danger',
+    about: `Deletes ${topic} with its messages, its dead letters and the offsets of all groups in it.`,
+    run: () => send('DELETE', topicPath(topic))
+      .then(() => ({ message: 'The topic is deleted.', href: '/console/queue' })),
+  }),
+];
+
+/** @param {string} topic */
+async function settingsOf(topic) {
+  const { document: settings, headers } = await getToEdit(topicPath(topic));
+  return html`${card('Settings', facts({
+    Partitions: settings.partitions,
+    Retention: retention(settings),
+    'Size of a partition': settings.retention_bytes == null ? 'unlimited' : `up to ${bytes(settings.retention_bytes)}`,
+    'Deliveries at most': settings.max_deliveries,
+    ...Object.fromEntries(Object.entries(settings.config ?? {}).map(([name, value]) => [name, id(value)])),
+  }), changes(topic, settings, headers))}${source(topicPath(topic), settings)}`;
+}
+
+/** @type {[string, string, (topic: string, partitions: Json[]) => unknown][]} */
+const TABS = [['', 'Messages', messageList], ['/partitions', 'Partitions', partitionList],
+  ['/groups', 'Consumer groups', consumers], ['/dead-letters', 'Dead letters', deadLetters],
+  ['/settings', 'Settings', settingsOf]];
+
+/** @type {import('../../core/router.js').Page[]} */
+export const TOPIC_PAGES = TABS.map(([suffix, , content]) => ({
+  path: `topics/:topic${suffix}`,
+  async view({ topic }) {
+    const partitions = withRates(topic, await partitionsOf(topic));
+    return html`${heading(topic, { parents: [{ text: 'Queue', href: '/console/queue' }], actions: produce(topic) })}
+    ${figures({ Messages: number(sum(partitions, retained)), Size: sizeOf(partitions), Partitions: partitions.length,
+    'Messages a second': number(sum(partitions, (row) => row.rate), 1) })}
+    ${tabs(TABS.map(([path, text]) => ({ text, href: topicPage(topic) + path })), topicPage(topic) + suffix)}
+    ${await part(async () => content(topic, partitions))}`;
+  },
+}));
