@@ -1,10 +1,12 @@
 /** The sections of the console, in the order of the sidebar. */
 import { session } from './core/session.js';
 import { cluster } from './systems/cluster.js';
+import { friends } from './systems/friends.js';
 import { keys } from './systems/keys.js';
 import { hotels } from './systems/money/hotels.js';
 import { payments } from './systems/money/payments.js';
 import { wallet } from './systems/money/wallet.js';
+import { places } from './systems/places.js';
 import { queue } from './systems/queue.js';
 import { webhooks } from './systems/webhooks.js';
 
@@ -14,7 +16,7 @@ import { webhooks } from './systems/webhooks.js';
 export const GROUPS = {
   Money: [wallet, payments, hotels],
 
-  Apps: [],
+  Apps: [friends, places],
 
   Data: [queue],
 

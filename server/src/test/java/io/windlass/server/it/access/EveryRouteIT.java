@@ -175,6 +175,7 @@ class EveryRouteIT {
                         "GET /v1/leaderboards/chess/seasons",
                         "GET /v1/leaderboards/chess/settings",
                         "GET /v1/businesses/cafe-central",
+                        "GET /v1/businesses/cafe-central/hours",
                         "GET /v1/search/nearby?latitude=48.21&longitude=16.37",
                         "GET /v1/search/nearest?latitude=48.21&longitude=16.37",
                         "GET /v1/search/within?bbox=16.3%2C48.1%2C16.4%2C48.3"),

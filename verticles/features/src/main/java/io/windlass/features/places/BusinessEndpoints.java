@@ -15,7 +15,7 @@ import io.windlass.kernel.record.RecordEndpoint;
 import java.util.List;
 import java.util.Optional;
 
-/** The endpoints that change businesses, and the one that reads their details. */
+/** The endpoints that change businesses, and those that read their details. */
 final class BusinessEndpoints {
     static final String ALL_PATH = "/v1/businesses";
     private static final String PATH = ALL_PATH + "/{business_id}";
@@ -52,6 +52,8 @@ final class BusinessEndpoints {
                     storing(put(504, PATH, WRITE, "Creates or replaces a business")),
                     get(505, PATH, READ, "Reads a business")
                             .asks(ShowBusiness.class, Listing.Shown.class),
+                    get(511, PATH + "/hours", READ, "Reads a week of a business's opening hours")
+                            .asks(ShowWeek.class, ShowWeek.Week.class),
                     BusinessCommand.CONDITIONS.guard(
                             delete(506, PATH, WRITE, "Removes a business")
                                     .submits(RemoveBusiness.class, BusinessEvent.Removed.class)));

@@ -6,6 +6,7 @@ import ch.poole.openinghoursparser.Rule;
 import ch.poole.openinghoursparser.RuleModifier;
 import ch.poole.openinghoursparser.TimeSpan;
 import ch.poole.openinghoursparser.TokenMgrError;
+import io.windlass.kernel.record.Property;
 import java.io.StringReader;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -41,6 +43,13 @@ final class OpeningHours {
     private OpeningHours(List<Rule> rules) {
         this.rules = rules;
     }
+
+    /** A part of a day in which a business is not closed. */
+    record Range(
+            @Property(value = "The local start time.", example = "08:00", max = 5) String from,
+            @Property(value = "The local end time, up to 24:00.", example = "21:00", max = 5)
+                    String to,
+            @Property("Open, or unknown if the hours do not tell.") Opening opening) {}
 
     /** Stops at the first error; collecting all of them takes ten times as long. */
     private static final class Parser extends OpeningHoursParser {
@@ -98,7 +107,7 @@ final class OpeningHours {
         Instant time = Instant.ofEpochSecond(0, timeNanos);
         return zones.stream()
                 .map(zone -> LocalDateTime.ofInstant(time, zone))
-                .map(local -> at(local, false).either(at(local, true)))
+                .map(this::at)
                 .reduce(Opening::either)
                 .orElse(Opening.UNKNOWN);
     }
@@ -124,6 +133,29 @@ final class OpeningHours {
         return steady;
     }
 
+    /** The ranges of a local day, in order. A night is split at midnight. */
+    List<Range> ranges(LocalDate day) {
+        List<Range> ranges = new ArrayList<>();
+        int from = 0;
+        Opening state = at(day.atStartOfDay());
+        IntStream within = changes().map(minute -> Math.floorMod(minute, DAY));
+        for (int to : IntStream.concat(within, IntStream.of(DAY)).distinct().sorted().toArray()) {
+            Opening next = to == DAY ? Opening.CLOSED : at(day.atStartOfDay().plusMinutes(to));
+            if (next != state) {
+                if (state != Opening.CLOSED) {
+                    ranges.add(new Range(clock(from), clock(to), state));
+                }
+                from = to;
+                state = next;
+            }
+        }
+        return ranges;
+    }
+
+    private static String clock(int minute) {
+        return minute == DAY ? "24:00" : LocalTime.MIDNIGHT.plusMinutes(minute).toString();
+    }
+
     /** The minutes at which the state may change, besides midnight. */
     private IntStream changes() {
         return rules.stream()
@@ -135,6 +167,10 @@ final class OpeningHours {
                                         end(span),
                                         isBySun(span) ? SUN_END : end(span),
                                         span.isOpenEnded() ? end(span) + OPEN_END : end(span)));
+    }
+
+    private Opening at(LocalDateTime time) {
+        return at(time, false).either(at(time, true));
     }
 
     private Opening at(LocalDateTime time, boolean isSchoolHoliday) {

@@ -58,11 +58,15 @@ final class Openings {
         return (long) known.size() * ENTRY_BYTES;
     }
 
+    /** The time zones that the hours may be in: several near a border, none at sea. */
+    static List<ZoneId> zones(Business.Details details) {
+        return details.timeZone().isPresent()
+                ? details.timeZone().flatMap(TimeZoneType::zone).stream().toList()
+                : TimeZoneMap.WORLD.zones(details.place());
+    }
+
     private static Known evaluate(Business.Details details, long timeNanos) {
-        List<ZoneId> zones =
-                details.timeZone().isPresent()
-                        ? details.timeZone().flatMap(TimeZoneType::zone).stream().toList()
-                        : TimeZoneMap.WORLD.zones(details.place());
+        List<ZoneId> zones = zones(details);
         Optional<OpeningHours> hours = details.hours().flatMap(OpeningHours::of);
         if (hours.isEmpty()) {
             return new Known(Opening.UNKNOWN, Long.MIN_VALUE, Long.MAX_VALUE);

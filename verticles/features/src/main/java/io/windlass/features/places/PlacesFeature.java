@@ -56,7 +56,7 @@ public final class PlacesFeature implements Feature<Businesses> {
 
     @Override
     public AccessRules access() {
-        return AccessRules.of(name()).forUser(AccessRules.ANY_USER, 505, 507, 508, 510);
+        return AccessRules.of(name()).forUser(AccessRules.ANY_USER, 505, 507, 508, 510, 511);
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.feature.contract.Seeds;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
@@ -96,6 +97,25 @@ class OpeningHoursTest {
     void summerTimeIsThatOfTheZone() {
         assertEquals(Opening.OPEN, at("09:00-10:00", "05T07:30", "UTC", ZONE));
         assertEquals(Opening.CLOSED, at("09:00-10:00", "05T08:30", "UTC", ZONE));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "24/7                         | 00:00-24:00 OPEN",
+                "Tu-Fr 09:00-17:00            | ''",
+                "Mo 08:00-12:00,12:00-17:30   | 08:00-17:30 OPEN",
+                "Su-Mo 22:00-04:00            | 00:00-04:00 OPEN, 22:00-24:00 OPEN",
+                "Mo 10:00-12:00+              | 10:00-12:00 OPEN, 12:00-22:00 UNKNOWN",
+                "Mo 10:00-12:00; SH off       | 10:00-12:00 UNKNOWN"
+            })
+    void aMondayHasTheRangesInWhichItIsNotClosed(String hours, String expected) {
+        assertEquals(
+                expected,
+                OpeningHours.of(hours).orElseThrow().ranges(LocalDate.of(2027, 7, 5)).stream()
+                        .map(range -> range.from() + "-" + range.to() + " " + range.opening())
+                        .collect(Collectors.joining(", ")));
     }
 
     @Test

@@ -1,0 +1,220 @@
+/** Leaderboards, their seasons and their players. */
+import { curl, find, get, getToEdit, send, url, withQuery } from '../core/api.js';
+import { action, filters, invalid } from '../core/forms.js';
+import { count, list } from '../core/list.js';
+import { query } from '../core/router.js';
+import { may, readPrefix } from '../core/session.js';
+import {
+  badge, card, columns, empty, facts, figures, heading, html, id, link, nothing, number, sectionHeading, source, table,
+  time,
+} from '../core/ui.js';
+
+/** @typedef {import('../core/api.js').Json} Json @typedef {import('../core/forms.js').Field} Field */
+
+const ALL = '/v1/leaderboards';
+const SEASONS_SHOWN = 12;
+const PARENT = { text: 'Leaderboards', href: '/console/leaderboards' };
+
+/** @type {Record<string, string>} */
+const OPERATORS = { incr: 'Add up', decr: 'Subtract', best: 'Keep the best', set: 'Keep the latest' };
+/** @type {Record<string, string>} */
+const TIES = { first: 'First to score is ahead: 1 2 3 4', shared: 'Shared: 1 2 2 4', dense: 'Dense: 1 2 2 3' };
+/** @type {Record<string, string>} */
+const ORDERS = { desc: 'Highest score', asc: 'Lowest score' };
+
+const path = (/** @type {string} */ name) => url`/v1/leaderboards/${name}`;
+const address = (/** @type {string} */ name) => url`/console/leaderboards/${name}`;
+const operate = (/** @type {string} */ name) => `leaderboards:operate:${name}`;
+
+/** @param {string} name @param {string} user @param {string | number} [season] */
+const playerAddress = (name, user, season = query('season')) => (
+  withQuery(url`/console/leaderboards/${name}/players/${user}`, { season }));
+
+/** @param {Json} [board] @returns {Field[]} */
+const rules = (board) => [
+  { name: 'operator', label: 'Scores', options: Object.entries(OPERATORS), value: board?.operator },
+  { name: 'tie', label: 'Equal scores', options: Object.entries(TIES), value: board?.tie },
+  { name: 'reset', label: 'New season', optional: true, value: board?.reset ?? '',
+    hint: 'A cron expression: 0 0 1 * * is the first of each month' },
+  { name: 'time_zone', label: 'Time zone', optional: true, value: board?.time_zone ?? '',
+    suggestions: Intl.supportedValuesOf('timeZone'), hint: 'Of the cron expression; by default UTC' },
+];
+
+const create = () => action({
+  label: 'Add leaderboard', grant: 'leaderboards:operate', style: 'primary',
+  fields: [{ name: 'id', label: 'Id' },
+    { name: 'order', label: 'Winner', options: Object.entries(ORDERS) }, ...rules()],
+  async run(values) {
+    if (await find(`${path(values.id)}/settings`)) throw invalid('id', 'A leaderboard has this id already.');
+    await send('POST', ALL, values);
+    return { message: 'The leaderboard is added.', href: address(values.id) };
+  },
+});
+
+/** @param {Json} board @param {string} [user] */
+function report(board, user) {
+  const [member, label] = ({ incr: ['delta', 'Points to add'], decr: ['delta', 'Points to subtract'] })[
+    String(board.operator)] ?? ['score', 'Score'];
+  return action({
+    label: 'Report score', grant: `leaderboards:write:${board.id}`, style: 'primary',
+    fields: [{ name: 'user', label: 'Player', value: user }, { name: member, label, type: 'number' },
+      { name: 'subscore', label: 'Subscore', type: 'number', optional: true, hint: 'Breaks ties' },
+      { name: 'name', label: 'Display name', optional: true }],
+    async run(values, key) {
+      const large = [member, 'subscore'].find((name) => Math.abs(values[name]) > Number.MAX_SAFE_INTEGER);
+      if (large) throw invalid(large, 'A browser would round this number: report it through the API.');
+      const answer = await send('POST', `${path(board.id)}/scores`, { ...values, event_id: key });
+      const rank = answer.rank ? ` and rank ${number(answer.rank)}` : '';
+      return { message: `${answer.user} has the score ${number(answer.score)}${rank}.` };
+    },
+  });
+}
+
+/** @param {Json} board @param {Record<string, string>} headers */
+const changes = (board, headers) => [
+  report(board),
+  action({
+    label: 'Edit', grant: operate(board.id), fields: rules(board),
+    run: (values) => send('PUT', `${path(board.id)}/settings`, { reset: null, time_zone: null, ...values }, headers)
+      .then(() => ({ message: 'The leaderboard is saved.' })),
+  }),
+  action({
+    label: 'End season', grant: operate(board.id),
+    about: `Season ${board.season} keeps its final standings, and season ${board.season + 1} begins empty.`,
+    run: () => send('POST', `${path(board.id)}/seasons/${board.season}/end`, {})
+      .then(() => ({ message: `Season ${board.season} has ended.`, href: address(board.id) })),
+  }),
+  action({
+    label: 'Delete', grant: operate(board.id), style: 'danger',
+    about: `Deletes ${board.id} with the scores of all its seasons, for good.`,
+    run: () => send('DELETE', path(board.id))
+      .then(() => ({ message: 'The leaderboard is deleted.', href: PARENT.href })),
+  }),
+];
+
+/** @param {string} name @param {string} [own] @returns {import('../core/ui.js').Column[]} */
+const ranks = (name, own = '') => [
+  { label: 'Rank',
+    cell: (row) => html`<span class="rank ${row.rank <= 3 ? 'podium' : ''}">${number(row.rank)}</span>` },
+  { label: 'Player', cell: (row) => html`${row.user === own ? html`<strong>${row.user}</strong>`
+    : link(playerAddress(name, row.user), row.user)} <span class="quiet">${row.name}</span>` },
+  { label: 'Score', number: true, cell: (row) => html`${number(row.score)}${
+    row.subscore ? html` <span class="quiet">(${number(row.subscore)})</span>` : nothing}` },
+];
+
+/** @param {string} name @param {string} user */
+async function found(name, user) {
+  const near = await find(`${path(name)}${url`/users/${user}/around`}`, { n: 0, season: query('season') });
+  return near ? table('Found player', ranks(name), near.entries) : empty(`${user} has no score in this season.`);
+}
+
+/** @param {string} name @param {Json[]} seasons */
+const seasonsCard = (name, seasons) => card('Seasons', table('Seasons', [
+  { label: 'Season', cell: (row) => link(withQuery(address(name), { season: row.ended_at && row.season }),
+    `Season ${row.season}`) },
+  { label: 'Ended', cell: (row) => (row.ended_at ? time(row.ended_at) : badge('running', 'good')) },
+  { label: 'Players', number: true, cell: (row) => number(row.total) },
+], seasons));
+
+/** @param {string} name */
+const revocations = (name) => list({
+  title: 'Revocations', path: `${path(name)}/revocations`, member: 'entries', cursor: 'revocations_cursor',
+  none: empty('No score has been revoked.'),
+  columns: [
+    { label: 'Player', cell: (row) => link(playerAddress(name, row.user, row.season), row.user) },
+    { label: 'Reason', cell: (row) => row.reason },
+    { label: 'Before', number: true, cell: (row) => number(row.lost_score) },
+    { label: 'After', number: true, cell: (row) => number(row.score) },
+    { label: 'Revoked', cell: (row) => time(row.revoked_at) },
+  ],
+});
+
+/** @type {import('../core/router.js').View} */
+async function detail({ name }) {
+  const { document: board, headers } = await getToEdit(`${path(name)}/settings`);
+  const season = query('season');
+  const [{ seasons }, standings, player, revoked] = await Promise.all([
+    get(`${path(name)}/seasons`, { limit: SEASONS_SHOWN }),
+    list({
+      title: season ? `Ranks of season ${season}` : 'Live ranks', path: path(name), member: 'entries',
+      parameters: { season }, columns: ranks(name), actions: season && link(address(name), 'Current season'),
+      none: empty(season ? 'Nobody has scored in this season.' : 'No scores yet. Report the first one.'),
+    }),
+    query('player') && found(name, query('player')), may(operate(name)) ? revocations(name) : nothing]);
+  return html`${heading(name, { parents: [PARENT], actions: changes(board, headers) })}
+  ${columns(standings, html`<div class="stack">
+    ${card('Find a player', html`${filters([{ name: 'player', label: 'Player id' },
+    { name: 'season', label: 'Season', type: 'number' }], 'Find')}${player}`)}
+    ${card('Settings', facts({
+    Winner: ORDERS[board.order], Scores: OPERATORS[board.operator], 'Equal scores': TIES[board.tie],
+    'New season': board.reset ? html`${id(board.reset)} in ${board.time_zone}` : 'By hand',
+    'Next reset': board.next_reset_at && time(board.next_reset_at), Opened: time(board.opened_at),
+    Partition: board.partition === 'single' ? '' : board.partition, Ranks: board.backend === 'redis' ? 'In Redis' : '',
+  }))}${seasonsCard(name, seasons)}</div>`)}
+  ${revoked}${source(`${path(name)}/settings`, board)}`;
+}
+
+/**
+ * @param {string} name @param {string} own the path of the player
+ * @param {string | number} season @param {string} [from]
+ */
+const revoke = (name, own, season, from) => action({
+  label: 'Revoke', grant: operate(name), style: from ? 'small danger' : 'danger',
+  about: 'Takes back this report and all later ones of the player.',
+  fields: [{ name: 'from', label: 'From position', value: from,
+    hint: 'As in the answer to the report, such as 1001:18' },
+    { name: 'reason', label: 'Reason' }],
+  run: (values) => send('POST', withQuery(`${own}/revoke`, { season }), values).then((answer) => (
+    { message: 'The scores are revoked.', href: answer.rank ? undefined : address(name) })),
+});
+
+/** @type {import('../core/router.js').View} */
+async function playerPage({ name, user }) {
+  const own = `${path(name)}${url`/users/${user}`}`;
+  const board = await get(`${path(name)}/settings`);
+  // The season is fixed before the user confirms, so that a reset meanwhile cannot hit another one.
+  const season = query('season') || board.season;
+  const [standing, around] = await Promise.all([get(own, { season }), get(`${own}/around`, { season })]);
+  const remove = action({
+    label: 'Remove player', grant: operate(name), style: 'danger',
+    about: `Removes the score of ${user} from season ${season}. The players below move up.`,
+    run: () => send('DELETE', withQuery(own, { season }))
+      .then(() => ({ message: 'The player is removed.', href: withQuery(address(name), { season: query('season') }) })),
+  });
+  return html`${heading(standing.name || user, {
+    parents: [PARENT, { text: name, href: withQuery(address(name), { season: query('season') }) }],
+    actions: [Number(season) === board.season ? report(board, user) : nothing, revoke(name, own, season), remove] })}
+  ${figures({ Rank: number(standing.rank), Score: number(standing.score), Percentile: number(standing.percentile, 1),
+    Season: season })}
+  ${columns(card('Neighbours', table('Neighbours', ranks(name, user), around.entries)),
+    card('Player', html`${facts({ Id: id(user), Subscore: number(standing.subscore) })}
+      ${facts(standing.metadata ?? {})}`))}
+  ${source(withQuery(own, { season }), standing)}`;
+}
+
+const listing = async () => html`${sectionHeading(leaderboards, create())}${await list({
+  path: ALL, member: 'leaderboards',
+  filters: [{ name: 'prefix', label: 'Id begins with', value: readPrefix('leaderboards') }],
+  none: empty('No leaderboards yet. Add one, and report a score.'),
+  columns: [
+    { label: 'Leaderboard', cell: (row) => link(address(row.id), row.id) },
+    { label: 'Players', number: true, cell: (row) => number(row.total) },
+    { label: 'Season', number: true, cell: (row) => row.season },
+    { label: 'Winner', cell: (row) => ORDERS[row.order] },
+    { label: 'Scores', cell: (row) => OPERATORS[row.operator] },
+    { label: 'Next reset', cell: (row) => time(row.next_reset_at) },
+  ],
+})}`;
+
+/** @type {import('../core/router.js').Section} */
+export const leaderboards = {
+  name: 'leaderboards', title: 'Leaderboards', system: 'leaderboards', manual: 'leaderboards',
+  icon: 'M9 20V5h6v15M9 10H3v10h18v-7h-6',
+  purpose: 'Exact ranks of players as they score, in seasons.',
+  pages: [{ path: '', view: listing }, { path: ':name', view: detail },
+    { path: ':name/players/:user', view: playerPage }],
+  command: () => curl('POST', ALL, { id: 'chess' }),
+  count: () => count(ALL, 'leaderboards', ['leaderboard', 'leaderboards']),
+  search: async (name) => [await find(`${path(name)}/settings`)
+    && { text: `Leaderboard ${name}`, href: address(name) }],
+};
