@@ -3,6 +3,7 @@ import { session } from './core/session.js';
 import { cluster } from './systems/cluster.js';
 import { friends } from './systems/friends.js';
 import { keys } from './systems/keys.js';
+import { leaderboards } from './systems/leaderboards.js';
 import { hotels } from './systems/money/hotels.js';
 import { payments } from './systems/money/payments.js';
 import { wallet } from './systems/money/wallet.js';
@@ -16,7 +17,7 @@ import { webhooks } from './systems/webhooks.js';
 export const GROUPS = {
   Money: [wallet, payments, hotels],
 
-  Apps: [friends, places],
+  Apps: [leaderboards, friends, places],
 
   Data: [queue],
 
