@@ -129,12 +129,18 @@ const revocations = (name) => list({
   ],
 });
 
+/** The settings lack the running season, which the leaderboard's row in the list has. @param {string} name */
+async function boardOf(name) {
+  const [{ document: settings, headers }, page] = await Promise.all(
+    [getToEdit(`${path(name)}/settings`), get(ALL, { prefix: name, limit: 1 })]);
+  return { settings, headers, board: { ...page.leaderboards[0], ...settings } };
+}
+
 /** @type {import('../core/router.js').View} */
 async function detail({ name }) {
-  const { document: board, headers } = await getToEdit(`${path(name)}/settings`);
   const season = query('season');
-  const [{ seasons }, standings, player, revoked] = await Promise.all([
-    get(`${path(name)}/seasons`, { limit: SEASONS_SHOWN }),
+  const [{ settings, board, headers }, { seasons }, standings, player, revoked] = await Promise.all([
+    boardOf(name), get(`${path(name)}/seasons`, { limit: SEASONS_SHOWN }),
     list({
       title: season ? `Ranks of season ${season}` : 'Live ranks', path: path(name), member: 'entries',
       parameters: { season }, columns: ranks(name), actions: season && link(address(name), 'Current season'),
@@ -151,7 +157,7 @@ async function detail({ name }) {
     'Next reset': board.next_reset_at && time(board.next_reset_at), Opened: time(board.opened_at),
     Partition: board.partition === 'single' ? '' : board.partition, Ranks: board.backend === 'redis' ? 'In Redis' : '',
   }))}${seasonsCard(name, seasons)}</div>`)}
-  ${revoked}${source(`${path(name)}/settings`, board)}`;
+  ${revoked}${source(`${path(name)}/settings`, settings)}`;
 }
 
 /**
@@ -171,7 +177,7 @@ const revoke = (name, own, season, from) => action({
 /** @type {import('../core/router.js').View} */
 async function playerPage({ name, user }) {
   const own = `${path(name)}${url`/users/${user}`}`;
-  const board = await get(`${path(name)}/settings`);
+  const { board } = await boardOf(name);
   // The season is fixed before the user confirms, so that a reset meanwhile cannot hit another one.
   const season = query('season') || board.season;
   const [standing, around] = await Promise.all([get(own, { season }), get(`${own}/around`, { season })]);
