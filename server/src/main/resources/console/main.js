@@ -8,6 +8,7 @@ import { session, signIn } from './core/session.js';
 import { card, empty, heading, html, icon, link, nothing, notice } from './core/ui.js';
 import { overview, search } from './overview.js';
 import { GROUPS, SECTIONS, isOn } from './sections.js';
+import { alerts, firingBadge } from './systems/alerts.js';
 
 const ALL = [overview, search, ...SECTIONS];
 const REFRESH_SECONDS = 5;
@@ -76,6 +77,7 @@ function topbar() {
     <form role="search" @submit=${find}><input type="search" name="q" required autocomplete="off" aria-label="Search"
       aria-keyshortcuts="/" placeholder="Search for any id"></form>
     <span class="quiet wide">Node ${session.info.node_id} · tenant ${session.caller?.tenant}</span>
+    ${isOn(alerts) ? firingBadge() : nothing}
     <span class="badge ${live.isOpen ? 'good' : 'warn'}">${live.isOpen ? 'live' : 'connecting'}</span>
     ${key() && html`<button class="small" @click=${() => useKey('')}>Sign out</button>`}
   </header>`;
@@ -97,6 +99,8 @@ function failure(error) {
 /** Runs the current view. @param {boolean} [isAsked] whether the user has gone to an address */
 async function show(isAsked = false) {
   const turn = ++state.turn;
+  const moved = SECTIONS.map((one) => one.moved?.()).find(Boolean);
+  if (moved) history.replaceState(null, '', moved);
   const { section, page, params } = route(ALL);
   Object.assign(state, { isReading: true, events: ticks.at(-1)?.systems[section?.system ?? ''] });
   if (isAsked) main.ariaBusy = 'true';

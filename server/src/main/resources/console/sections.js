@@ -1,9 +1,11 @@
 /** The sections of the console, in the order of the sidebar. */
 import { session } from './core/session.js';
+import { alerts } from './systems/alerts.js';
 import { cluster } from './systems/cluster.js';
 import { friends } from './systems/friends.js';
 import { keys } from './systems/keys.js';
 import { leaderboards } from './systems/leaderboards.js';
+import { metrics } from './systems/metrics.js';
 import { hotels } from './systems/money/hotels.js';
 import { payments } from './systems/money/payments.js';
 import { wallet } from './systems/money/wallet.js';
@@ -19,7 +21,7 @@ export const GROUPS = {
 
   Apps: [leaderboards, friends, places],
 
-  Data: [queue],
+  Data: [queue, metrics, alerts],
 
   Operations: [webhooks, keys, cluster],
 };

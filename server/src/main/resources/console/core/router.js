@@ -19,6 +19,7 @@
  * @property {string} manual the name of its page in the manual
  * @property {Page[]} pages the first that matches is shown
  * @property {string} [alias] an earlier name
+ * @property {() => string | undefined} [moved] its address for the current one, if that is another product's
  * @property {() => string} [command] a first request, for an empty system
  * @property {() => Promise<{count: number, more?: boolean, unit: [string, string]}>} [count] for the overview
  * @property {() => Promise<Link[]>} [attention] the things that wait for an operator

@@ -49,6 +49,8 @@ public final class NodePages {
         HttpHandler console = (request, values, startNanos) -> console(request, values);
         handlers.add("GET", "/", console);
         handlers.add("GET", "/console/", console);
+        // The template functions graphLink and tableLink lead here, as in Prometheus.
+        handlers.add("GET", "/graph", console);
         String path = "/console";
         for (int depth = 0; depth <= CONSOLE_DEPTH; depth++) {
             handlers.add("GET", path, console);
