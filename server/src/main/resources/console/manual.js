@@ -35,21 +35,21 @@ function byId(id) {
  */
 async function copy(code) {
   try {
-    await navigator.clipboard.writeText(code.textContent ?? "");
-    return "Copied";
+    await navigator.clipboard.writeText(code.textContent ?? '');
+    return 'Copied';
   } catch {
     getSelection()?.selectAllChildren(code);
-    return "Selected";
+    return 'Selected';
   }
 }
 
 function addCopyButtons() {
-  for (const code of document.querySelectorAll("article pre > code")) {
-    const button = element("button", { type: "button", className: "copy" }, "Copy");
-    button.ariaLive = "polite";
-    button.addEventListener("click", async () => {
+  for (const code of document.querySelectorAll('article pre > code')) {
+    const button = element('button', { type: 'button', className: 'copy' }, 'Copy');
+    button.ariaLive = 'polite';
+    button.addEventListener('click', async () => {
       button.textContent = await copy(code);
-      setTimeout(() => (button.textContent = "Copy"), COPIED_MILLIS);
+      setTimeout(() => (button.textContent = 'Copy'), COPIED_MILLIS);
     });
     code.before(button);
   }
@@ -71,7 +71,7 @@ function score(section, words) {
     if (points === 0) return 0;
     sum += points;
   }
-  const phrase = words.join(" ");
+  const phrase = words.join(' ');
   return sum + (title === phrase ? 10 : 0) + (text.includes(phrase) ? 3 * words.length : 0);
 }
 
@@ -82,15 +82,15 @@ function score(section, words) {
  */
 function excerpt(text, words) {
   const lower = text.toLowerCase();
-  const at = [words.join(" "), ...words].map((word) => lower.indexOf(word)).find((i) => i >= 0) ?? 0;
-  const start = at > EXCERPT_BEFORE ? text.lastIndexOf(" ", at - EXCERPT_BEFORE / 2) + 1 : 0;
+  const at = [words.join(' '), ...words].map((word) => lower.indexOf(word)).find((i) => i >= 0) ?? 0;
+  const start = at > EXCERPT_BEFORE ? text.lastIndexOf(' ', at - EXCERPT_BEFORE / 2) + 1 : 0;
   const from = Math.max(start, at - EXCERPT_BEFORE);
   const end = from + EXCERPT_LENGTH;
-  const part = (from > 0 ? "… " : "") + text.slice(from, end) + (end < text.length ? " …" : "");
-  const anyWord = words.map((word) => word.replace(/[^\w\s]/g, "\\$&")).join("|");
+  const part = (from > 0 ? '… ' : '') + text.slice(from, end) + (end < text.length ? ' …' : '');
+  const anyWord = words.map((word) => word.replace(/[^\w\s]/g, '\\$&')).join('|');
   return part
-    .split(new RegExp(`(${anyWord})`, "i"))
-    .map((piece, i) => (i % 2 === 1 ? element("mark", {}, piece) : piece));
+    .split(new RegExp(`(${anyWord})`, 'i'))
+    .map((piece, i) => (i % 2 === 1 ? element('mark', {}, piece) : piece));
 }
 
 /**
@@ -99,8 +99,8 @@ function excerpt(text, words) {
  */
 function result(section, words) {
   const title = section.heading ? `${section.page} › ${section.heading}` : section.page;
-  const text = element("span", {}, ...excerpt(section.text, words));
-  return element("li", {}, element("a", { href: section.address }, element("b", {}, title), text));
+  const text = element('span', {}, ...excerpt(section.text, words));
+  return element('li', {}, element('a', { href: section.address }, element('b', {}, title), text));
 }
 
 /** @type {Section[] | undefined} */
@@ -108,16 +108,16 @@ let sections;
 
 /** @returns {Promise<Section[]>} */
 async function fetchSections() {
-  const response = await fetch("/docs/search.json");
+  const response = await fetch('/docs/search.json');
   if (!response.ok) throw new Error(`status ${response.status}`);
   return (await response.json()).sections;
 }
 
 function addSearch() {
-  const dialog = /** @type {HTMLDialogElement} */ (byId("manual-search"));
-  const input = /** @type {HTMLInputElement} */ (byId("manual-query"));
-  const results = byId("manual-results");
-  const status = byId("manual-found");
+  const dialog = /** @type {HTMLDialogElement} */ (byId('manual-search'));
+  const input = /** @type {HTMLInputElement} */ (byId('manual-query'));
+  const results = byId('manual-results');
+  const status = byId('manual-found');
 
   function show() {
     if (!sections) return;
@@ -129,8 +129,8 @@ function addSearch() {
       .sort((a, b) => b.score - a.score);
     const best = matches.slice(0, RESULTS_MAX);
     results.replaceChildren(...best.map((match) => result(match.section, words)));
-    if (words.length === 0) status.textContent = "Search for a topic, a setting or an error code.";
-    else if (best.length === 0) status.textContent = "No section has all of these words.";
+    if (words.length === 0) status.textContent = 'Search for a topic, a setting or an error code.';
+    else if (best.length === 0) status.textContent = 'No section has all of these words.';
     else status.textContent = `Showing ${best.length} of ${matches.length}`;
   }
 
@@ -141,30 +141,30 @@ function addSearch() {
       sections ??= await fetchSections();
       show();
     } catch {
-      status.textContent = "The node does not answer. Close the search and try again.";
+      status.textContent = 'The node does not answer. Close the search and try again.';
     }
   }
 
-  byId("open-search").addEventListener("click", open);
-  document.addEventListener("keydown", (event) => {
-    const isTyping = event.target instanceof Element && event.target.matches("input, textarea");
-    if (event.key === "/" && !isTyping && !dialog.open && !event.ctrlKey && !event.metaKey) {
+  byId('open-search').addEventListener('click', open);
+  document.addEventListener('keydown', (event) => {
+    const isTyping = event.target instanceof Element && event.target.matches('input, textarea');
+    if (event.key === '/' && !isTyping && !dialog.open && !event.ctrlKey && !event.metaKey) {
       event.preventDefault();
       open();
     }
   });
-  input.addEventListener("input", show);
-  dialog.addEventListener("click", (event) => {
+  input.addEventListener('input', show);
+  dialog.addEventListener('click', (event) => {
     const target = /** @type {Element} */ (event.target);
-    if (target === dialog || target.closest("a, button")) dialog.close();
+    if (target === dialog || target.closest('a, button')) dialog.close();
   });
-  dialog.addEventListener("keydown", (event) => {
-    const stops = [input, ...results.querySelectorAll("a")];
+  dialog.addEventListener('keydown', (event) => {
+    const stops = [input, ...results.querySelectorAll('a')];
     const at = stops.findIndex((stop) => stop === document.activeElement);
-    if (event.key === "ArrowDown") stops[at + 1]?.focus();
-    else if (event.key === "ArrowUp") stops[at - 1]?.focus();
-    else if (event.key === "Enter" && at === 0) stops[1]?.click();
-    else if (event.key === "Escape") dialog.close();
+    if (event.key === 'ArrowDown') stops[at + 1]?.focus();
+    else if (event.key === 'ArrowUp') stops[at - 1]?.focus();
+    else if (event.key === 'Enter' && at === 0) stops[1]?.click();
+    else if (event.key === 'Escape') dialog.close();
     else return;
     event.preventDefault();
   });
@@ -172,15 +172,15 @@ function addSearch() {
 
 /** Opens the outline where it has a column of its own. */
 function placeOutline() {
-  const outline = document.querySelector(".outline details");
-  const wide = matchMedia("(min-width: 75rem)");
-  const place = () => outline?.toggleAttribute("open", wide.matches);
-  wide.addEventListener("change", place);
+  const outline = document.querySelector('.outline details');
+  const wide = matchMedia('(min-width: 75rem)');
+  const place = () => outline?.toggleAttribute('open', wide.matches);
+  wide.addEventListener('change', place);
   place();
 }
 
 addCopyButtons();
 addSearch();
 placeOutline();
-const viewer = document.getElementById("api-viewer");
-if (viewer) import("./manual-api.js").then((api) => api.show(viewer));
+const viewer = document.getElementById('api-viewer');
+if (viewer) import('./manual-api.js').then((api) => api.show(viewer));

@@ -43,7 +43,7 @@ final class Markdown {
     static String html(String page) {
         String html =
                 RENDERER.render(PARSER.parse(page))
-                        .replace("<table>", "<div class=\"wide\" tabindex=\"0\"><table>")
+                        .replace("<table>", "<div class=\"scrolls\" tabindex=\"0\"><table>")
                         .replace("</table>", "</table></div>");
         return SESSION.matcher(html).replaceAll(block -> Matcher.quoteReplacement(session(block)));
     }
