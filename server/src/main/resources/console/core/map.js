@@ -125,7 +125,7 @@ function layersOf({ marks, circle, area, cells = [], trail = [] }) {
   const points = [...marks.map(({ at }) => at), ...trail].map(near);
   if (area) return { layers, bounds: corners(area) };
   if (circle) return { layers, bounds: L.latLng(circle.at).toBounds(2.1 * circle.metres) };
-  return { layers, bounds: points.length > 0 ? L.latLngBounds(points).pad(0.25) : undefined };
+  return { layers, bounds: points.length > 0 ? L.latLngBounds(points) : undefined };
 }
 
 export class MapElement extends HTMLElement {
@@ -190,7 +190,9 @@ export class MapElement extends HTMLElement {
     const { layers, bounds } = layersOf(scene);
     if (bounds && scene.subject !== this.#subject) {
       this.#subject = scene.subject;
-      this.#sheet.fitBounds(bounds, { animate: false, maxZoom: scene.area || scene.circle ? undefined : STREET_ZOOM });
+      // Marks leave room for their labels, and keep clear of the inset.
+      this.#sheet.fitBounds(bounds, { animate: false, ...(!scene.area && !scene.circle
+        && { maxZoom: STREET_ZOOM, paddingTopLeft: [80, 115], paddingBottomRight: [80, 45] }) });
     }
     this.#layers?.remove();
     this.#layers = L.layerGroup(layers).addTo(this.#sheet);

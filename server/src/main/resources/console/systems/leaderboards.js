@@ -24,6 +24,7 @@ const ORDERS = { desc: 'Highest score', asc: 'Lowest score' };
 
 const path = (/** @type {string} */ name) => url`/v1/leaderboards/${name}`;
 const address = (/** @type {string} */ name) => url`/console/leaderboards/${name}`;
+const ranksAddress = (/** @type {string} */ name) => withQuery(address(name), { season: query('season') });
 const operate = (/** @type {string} */ name) => `leaderboards:operate:${name}`;
 
 /** @param {string} name @param {string} user @param {string | number} [season] */
@@ -92,14 +93,17 @@ const changes = (board, headers) => [
   }),
 ];
 
+/** @param {Json} row */
+const points = ({ score, subscore }) => html`${number(score)}${
+  subscore ? html` <span class="quiet">(${number(subscore)})</span>` : nothing}`;
+
 /** @param {string} name @param {string} [own] @returns {import('../core/ui.js').Column[]} */
 const ranks = (name, own = '') => [
   { label: 'Rank',
     cell: (row) => html`<span class="rank ${row.rank <= 3 ? 'podium' : ''}">${number(row.rank)}</span>` },
   { label: 'Player', cell: (row) => html`${row.user === own ? html`<strong>${row.user}</strong>`
     : link(playerAddress(name, row.user), row.user)} <span class="quiet">${row.name}</span>` },
-  { label: 'Score', number: true, cell: (row) => html`${number(row.score)}${
-    row.subscore ? html` <span class="quiet">(${number(row.subscore)})</span>` : nothing}` },
+  { label: 'Score', number: true, cell: points },
 ];
 
 /** @param {string} name @param {string} user */
@@ -121,11 +125,11 @@ const revocations = (name) => list({
   title: 'Revocations', path: `${path(name)}/revocations`, member: 'entries', cursor: 'revocations_cursor',
   none: empty('No score has been revoked.'),
   columns: [
-    { label: 'Player', cell: (row) => link(playerAddress(name, row.user, row.season), row.user) },
-    { label: 'Reason', cell: (row) => row.reason },
+    { label: 'Player', cell: (row) => (
+      row.score === null ? row.user : link(playerAddress(name, row.user, row.season), row.user)) },
+    { label: 'Reason', cell: (row) => html`${row.reason}<br><span class="quiet">${time(row.revoked_at)}</span>` },
     { label: 'Before', number: true, cell: (row) => number(row.lost_score) },
     { label: 'After', number: true, cell: (row) => number(row.score) },
-    { label: 'Revoked', cell: (row) => time(row.revoked_at) },
   ],
 });
 
@@ -148,7 +152,7 @@ async function detail({ name }) {
     }),
     query('player') && found(name, query('player')), may(operate(name)) ? revocations(name) : nothing]);
   return html`${heading(name, { parents: [PARENT], actions: changes(board, headers) })}
-  ${columns(standings, html`<div class="stack">
+  ${columns(html`<div class="stack">${standings}${revoked}</div>`, html`<div class="stack">
     ${card('Find a player', html`${filters([{ name: 'player', label: 'Player id' },
     { name: 'season', label: 'Season', type: 'number' }], 'Find')}${player}`)}
     ${card('Settings', facts({
@@ -157,21 +161,25 @@ async function detail({ name }) {
     'Next reset': board.next_reset_at && time(board.next_reset_at), Opened: time(board.opened_at),
     Partition: board.partition === 'single' ? '' : board.partition, Ranks: board.backend === 'redis' ? 'In Redis' : '',
   }))}${seasonsCard(name, seasons)}</div>`)}
-  ${revoked}${source(`${path(name)}/settings`, settings)}`;
+  ${source(`${path(name)}/settings`, settings)}`;
 }
 
-/**
- * @param {string} name @param {string} own the path of the player
- * @param {string | number} season @param {string} [from]
- */
-const revoke = (name, own, season, from) => action({
-  label: 'Revoke', grant: operate(name), style: from ? 'small danger' : 'danger',
-  about: 'Takes back this report and all later ones of the player.',
-  fields: [{ name: 'from', label: 'From position', value: from,
-    hint: 'As in the answer to the report, such as 1001:18' },
-    { name: 'reason', label: 'Reason' }],
-  run: (values) => send('POST', withQuery(`${own}/revoke`, { season }), values).then((answer) => (
-    { message: 'The scores are revoked.', href: answer.rank ? undefined : address(name) })),
+/** @param {string} name @param {string} own the path of the player @param {string | number} season */
+const reports = (name, own, season) => list({
+  title: 'Reports', path: `${own}/history`, member: 'entries', parameters: { season },
+  none: empty('The log no longer has the reports of this player.'),
+  columns: [
+    { label: 'Reported', cell: (row) => time(row.reported_at) },
+    { label: 'New score', number: true, cell: points },
+    { label: '', cell: (row) => html`<div class="row">${action({
+      label: 'Revoke', grant: operate(name), style: 'small danger', fields: [{ name: 'reason', label: 'Reason' }],
+      about: html`Takes back the report of ${time(row.reported_at)}, and all later ones of this player in the season.`,
+      async run({ reason }) {
+        const answer = await send('POST', withQuery(`${own}/revoke`, { season }), { from: row.position, reason });
+        return { message: 'The reports are revoked.', href: answer.score === null ? ranksAddress(name) : undefined };
+      },
+    })}</div>` },
+  ],
 });
 
 /** @type {import('../core/router.js').View} */
@@ -180,21 +188,21 @@ async function playerPage({ name, user }) {
   const { board } = await boardOf(name);
   // The season is fixed before the user confirms, so that a reset meanwhile cannot hit another one.
   const season = query('season') || board.season;
-  const [standing, around] = await Promise.all([get(own, { season }), get(`${own}/around`, { season })]);
+  const [standing, around, reported] = await Promise.all([get(own, { season }), get(`${own}/around`, { season }),
+    may(operate(name)) ? reports(name, own, season) : nothing]);
   const remove = action({
     label: 'Remove player', grant: operate(name), style: 'danger',
     about: `Removes the score of ${user} from season ${season}. The players below move up.`,
     run: () => send('DELETE', withQuery(own, { season }))
-      .then(() => ({ message: 'The player is removed.', href: withQuery(address(name), { season: query('season') }) })),
+      .then(() => ({ message: 'The player is removed.', href: ranksAddress(name) })),
   });
   return html`${heading(standing.name || user, {
-    parents: [PARENT, { text: name, href: withQuery(address(name), { season: query('season') }) }],
-    actions: [Number(season) === board.season ? report(board, user) : nothing, revoke(name, own, season), remove] })}
-  ${figures({ Rank: number(standing.rank), Score: number(standing.score), Percentile: number(standing.percentile, 1),
+    parents: [PARENT, { text: name, href: ranksAddress(name) }],
+    actions: [Number(season) === board.season ? report(board, user) : nothing, remove] })}
+  ${figures({ Rank: number(standing.rank), Score: points(standing), Percentile: number(standing.percentile, 1),
     Season: season })}
-  ${columns(card('Neighbours', table('Neighbours', ranks(name, user), around.entries)),
-    card('Player', html`${facts({ Id: id(user), Subscore: number(standing.subscore) })}
-      ${facts(standing.metadata ?? {})}`))}
+  ${columns(html`<div class="stack">${card('Neighbours', table('Neighbours', ranks(name, user), around.entries))}
+    ${standing.metadata && card('Metadata', facts(standing.metadata))}</div>`, reported)}
   ${source(withQuery(own, { season }), standing)}`;
 }
 

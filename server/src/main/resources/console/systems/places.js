@@ -161,7 +161,7 @@ async function listing() {
   ${card('', filters([
     { name: 'name', label: 'Name' },
     { name: 'category', label: 'Category', suggestions: [...categories].map(String).sort() },
-    { name: 'near', label: 'Near (latitude, longitude)' },
+    { name: 'near', label: 'Near (lat, long)' },
     { name: 'radius', label: 'Radius in m', type: 'number' },
     { name: 'open_now', label: 'Open', options: [['', 'any time'], ['true', 'now']] },
     { name: 'index', label: 'Index cells', options: [['', 'hidden'], 'quadtree', 'geohash'] },

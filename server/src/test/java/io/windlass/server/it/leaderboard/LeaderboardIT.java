@@ -56,6 +56,9 @@ class LeaderboardIT {
             for (String board : List.of("one", "all")) {
                 String scores = "/v1/leaderboards/" + board + "/scores";
                 Got cheat = client.post(scores, "{\"user\":\"u7\",\"delta\":1000}").expect(200);
+                client.get("/v1/leaderboards/" + board + "/users/u7/history")
+                        .has("/entries/0/position", cheat.at("/position"))
+                        .has("/entries/1/score", Integer.toString(score(7)));
                 String body =
                         "{\"from\":\"%s\",\"reason\":\"a bot\"}".formatted(cheat.at("/position"));
                 client.post("/v1/leaderboards/" + board + "/users/u7/revoke", body)

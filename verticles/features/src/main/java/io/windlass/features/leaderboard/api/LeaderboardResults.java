@@ -80,6 +80,18 @@ final class LeaderboardResults {
                     Member.of("position", Shapes.position()).usually(),
                     RANK.usually());
 
+    static final Result HISTORY =
+            Result.of(
+                    Member.of(
+                            "entries",
+                            Shapes.list(
+                                    Result.of(
+                                            SCORE,
+                                            SUBSCORE,
+                                            Member.of("position", Shapes.position()),
+                                            Member.of("reported_at", Shapes.time())))),
+                    NEXT_CURSOR);
+
     static final Result REVOCATIONS =
             Result.of(
                     Member.of(

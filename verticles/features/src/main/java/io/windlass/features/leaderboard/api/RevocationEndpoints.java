@@ -13,7 +13,7 @@ import io.windlass.kernel.field.Read;
 import java.util.List;
 import java.util.Optional;
 
-/** The endpoints that revoke a cheater's scores and list past revocations. */
+/** The endpoints that list and revoke a cheater's scores, and list past revocations. */
 public final class RevocationEndpoints {
     public static final List<Endpoint<Leaderboards>> ALL =
             List.of(
@@ -44,7 +44,22 @@ public final class RevocationEndpoints {
                                     LeaderboardFields.CURSOR),
                             Optional.empty(),
                             new Verb.Ask<>(
-                                    LeaderboardResults.REVOCATIONS, RevocationEndpoints::list)));
+                                    LeaderboardResults.REVOCATIONS, RevocationEndpoints::list)),
+                    new Endpoint<>(
+                            219,
+                            Endpoint.Method.GET,
+                            LeaderboardEndpoints.PATH + "/users/{user}/history",
+                            Endpoint.Scope.OPERATE,
+                            "Lists the reports that changed a user's score, newest first",
+                            List.of(
+                                    LeaderboardFields.ID,
+                                    LeaderboardFields.USER_PATH,
+                                    LeaderboardFields.SEASON,
+                                    LeaderboardFields.LIMIT,
+                                    LeaderboardFields.CURSOR),
+                            Optional.empty(),
+                            new Verb.Ask<>(
+                                    LeaderboardResults.HISTORY, RevocationEndpoints::history)));
 
     private RevocationEndpoints() {}
 
@@ -62,6 +77,17 @@ public final class RevocationEndpoints {
                 new Verb.Preparation<>(
                         new Verb.Inquiry<>(route, history),
                         () -> new Verb.Intent<>(route, history.command())));
+    }
+
+    private static Read<? extends Verb.Asking<Leaderboards>> history(Request request) {
+        String user = request.get(LeaderboardFields.USER_PATH);
+        ScoreHistory.Page page =
+                new ScoreHistory.Page(
+                        Player.of(request.tenant(), request.get(LeaderboardFields.ID), user),
+                        request.find(LeaderboardFields.SEASON),
+                        request.find(LeaderboardFields.CURSOR).orElse(0L),
+                        request.number(LeaderboardFields.LIMIT, 100));
+        return Read.good(new Verb.Inquiry<>(SpreadNames.routeOf(request, user), page));
     }
 
     private static Read<? extends Verb.Asking<Leaderboards>> list(Request request) {

@@ -1,11 +1,16 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.base.wire.Timestamps;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Finds a user's score before a given event by following the user's score events backwards through
@@ -30,6 +35,61 @@ public final class ScoreHistory implements Question<Leaderboards> {
         this.reason = reason;
     }
 
+    /**
+     * Asks for one page of the reports behind a user's score, newest first. The list ends where the
+     * log does.
+     *
+     * @param season the ordinal of the season; empty for the current one
+     * @param skipped the number of reports on earlier pages
+     */
+    public record Page(Player player, Optional<Long> season, long skipped, int limit)
+            implements Question<Leaderboards> {
+        @Override
+        public Finding<Leaderboards> ask(Leaderboards committed, Moment now) {
+            return fromScore(
+                    committed, player, season, (row, held) -> read(held, 0, new ArrayList<>()));
+        }
+
+        private Finding<Leaderboards> read(Held held, long passed, List<Document> entries) {
+            if (held.isNothing()) {
+                return new Finding.Found<>(answer(entries, false));
+            }
+            return new Finding.Logged<>(
+                    held.since(),
+                    (state, event, moment) -> {
+                        if (entries.size() == limit) {
+                            return new Finding.Found<>(answer(entries, true));
+                        }
+                        if (passed >= skipped) {
+                            entries.add(entry(held.points(), moment));
+                        }
+                        return read(((ScoreEvent) event).before(player), passed + 1, entries);
+                    },
+                    Optional.of(() -> answer(entries, false)));
+        }
+
+        private static Document entry(Points points, Moment moment) {
+            return out -> {
+                out.number("score", points.first());
+                out.number("subscore", points.second());
+                out.text("position", moment.position());
+                out.text("reported_at", Timestamps.format(moment.timeNanos()));
+            };
+        }
+
+        private Answer answer(List<Document> entries, boolean hasMore) {
+            return Answer.done(
+                    out -> {
+                        out.list("entries", entries);
+                        if (hasMore) {
+                            out.text("next_cursor", Long.toString(skipped + limit));
+                        } else {
+                            out.absent("next_cursor");
+                        }
+                    });
+        }
+    }
+
     /** The command that restores the score; null until the query has succeeded. */
     public RevokeScores command() {
         return command;
@@ -45,6 +105,14 @@ public final class ScoreHistory implements Question<Leaderboards> {
                             LeaderboardFields.FROM.name(),
                             detail));
         }
+        return fromScore(committed, player, season, this::back);
+    }
+
+    private static Finding<Leaderboards> fromScore(
+            Leaderboards committed,
+            Player player,
+            Optional<Long> season,
+            BiFunction<Leaderboard, Held, Finding<Leaderboards>> follow) {
         Optional<Leaderboard> newest = committed.find(player.leaderboardName());
         if (newest.isEmpty()) {
             return refused(LeaderboardRejection.LEADERBOARD_NOT_FOUND);
@@ -55,7 +123,7 @@ public final class ScoreHistory implements Question<Leaderboards> {
         }
         return committed
                 .score(leaderboard.get(), player)
-                .map(score -> back(leaderboard.get(), score.held()))
+                .map(score -> follow.apply(leaderboard.get(), score.held()))
                 .orElse(refused(LeaderboardRejection.USER_NOT_RANKED));
     }
 

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.features.leaderboard.LeaderboardFeature;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.kernel.feature.contract.CalledFeature;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RevocationTest {
     private static final String BOARD = "/v1/leaderboards/{id}";
     private static final String REVOKE = "POST " + BOARD + "/users/{user}/revoke";
+    private static final String HISTORY = "GET " + BOARD + "/users/{user}/history";
 
     private final CalledFeature<Leaderboards> boards =
             new CalledFeature<>(new LeaderboardFeature());
@@ -111,6 +114,37 @@ class RevocationTest {
     @Test
     void aPositionOfAnotherPartitionMeansNothingHere() {
         assertTrue(revoke("7:4").contains("invalid-position"), revoke("7:4"));
+    }
+
+    @Test
+    void theHistoryHasTheReportsThatStillCountWithTheirPositions() {
+        assertEquals(List.of("1110 1:5", "110 1:4", "next 2"), history("cheater", "0"));
+        assertEquals(List.of("10 1:3"), history("cheater", "2"));
+        assertEquals(List.of(), history("cheater", Integer.toString(Integer.MAX_VALUE)));
+        revoke("1:4");
+        report("cheater", 0);
+        report("cheater", 5);
+        assertEquals(List.of("15 1:8", "10 1:3"), history("cheater", "0"));
+        assertEquals(List.of("20 1:2"), history("honest", "0"));
+    }
+
+    @Test
+    void aUserWithoutAScoreHasNoHistory() {
+        revoke("1:0");
+        String answer = boards.call(HISTORY, "id", "chess", "user", "cheater");
+        assertTrue(answer.contains("user-not-ranked"), answer);
+    }
+
+    /** The score and position of each entry on a page of two, and then its next cursor. */
+    private List<String> history(String user, String cursor) {
+        String page =
+                boards.call(HISTORY, "id", "chess", "user", user, "limit", "2", "cursor", cursor);
+        assertTrue(page.contains("\"entries\""), page);
+        return Pattern.compile("\"score\":(\\d+).*?\"(1:\\d+)\"|\"next_cursor\":\"(\\d+)")
+                .matcher(page)
+                .results()
+                .map(m -> m.group(3) == null ? m.group(1) + " " + m.group(2) : "next " + m.group(3))
+                .toList();
     }
 
     private String revoke(String from) {
