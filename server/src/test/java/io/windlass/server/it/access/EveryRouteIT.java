@@ -280,9 +280,12 @@ class EveryRouteIT {
                                     "ZADD zz1 1 a",
                                     "ZADD other 1 a",
                                     "DEL zz1 other",
+                                    "RENAME zz1 other",
+                                    "ZUNIONSTORE zz2 1 other",
+                                    "SCAN 0",
                                     "ZCARD zz1"));
             assertEquals(
-                    List.of("+OK", ":1", "-N", "-N", ":1"),
+                    List.of("+OK", ":1", "-N", "-N", "-N", "-N", "-N", ":1"),
                     replies.stream().map(one -> one.replaceAll("OPERM.*", "")).toList());
         }
     }

@@ -2,6 +2,8 @@ package io.windlass.server.it.leaderboard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.base.client.Await;
+import io.windlass.kernel.endpoint.Slots;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.Redis;
 import io.windlass.server.it.harness.RunningServer;
@@ -90,6 +92,8 @@ class SortedSetIT {
                     compare(play.changes(RUN), redis, windlass);
                     compare(play.questions(RUN), redis, windlass);
                 }
+                compare(new KeyspacePlay(7).commands(500), redis, windlass);
+                compare(List.of("HMSET long" + " field value".repeat(2_500)), redis, windlass);
                 node.kill();
             }
             // what was acknowledged before the kill is there
@@ -97,6 +101,7 @@ class SortedSetIT {
                     Redis windlass = new Redis(port)) {
                 int members = Integer.parseInt(redis.send("ZCARD b").substring(1));
                 compare(pages(members), redis, windlass);
+                compare(KeyspacePlay.readings(), redis, windlass);
                 again.client().get("/v1/leaderboards/b").has("/total", Integer.toString(members));
             }
         } finally {
@@ -130,8 +135,9 @@ class SortedSetIT {
                         assertEquals(expected.get(i), actual.get(i), commands.get(i)::toString);
                     }
                 }
+                compare(new KeyspacePlay(version).commands(1_000), redis, windlass);
             }
-            for (String line : TRANSACTIONS.lines().toList()) {
+            for (String line : (TRANSACTIONS + KeyspacePlay.CASES).lines().toList()) {
                 boolean isOther = line.startsWith("other: ");
                 String command = line.replace("other: ", "");
                 assertEquals(
@@ -141,6 +147,12 @@ class SortedSetIT {
             }
             assertEquals("_", windlass.send("ZSCORE none u1"));
             node.client().get("/v1/leaderboards/w").has("/total", "3");
+            assertEquals(
+                    "-CROSSSLOT Keys in request don't hash to the same slot",
+                    windlass.send("RENAME " + Slots.idIn(0, 0, 3) + " " + Slots.idIn(0, 1, 3)));
+            // an idle partition deletes a key on time
+            windlass.send("PEXPIRE w 50");
+            Await.until(() -> windlass.send("EXISTS w").equals(":0"));
         } finally {
             server.destroyForcibly().waitFor();
         }
@@ -214,7 +226,16 @@ class SortedSetIT {
         List<String> actual = windlass.send(commands);
         for (int i = 0; i < commands.size(); i++) {
             String command = commands.get(i);
-            assertEquals(expected.get(i), actual.get(i), () -> command);
+            if (command.startsWith("TTL") && !expected.get(i).startsWith(":-")) {
+                // The two were asked at different times.
+                assertEquals(
+                        (double) Long.parseLong(expected.get(i).substring(1)),
+                        (double) Long.parseLong(actual.get(i).substring(1)),
+                        400,
+                        command);
+            } else {
+                assertEquals(expected.get(i), actual.get(i), command);
+            }
         }
     }
 

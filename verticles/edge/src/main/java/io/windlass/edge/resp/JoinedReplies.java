@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /**
  * Merges the answers to the parts of a split request into the sum of their numbers, or the first
- * refusal. Used on one event loop.
+ * refusal. Answers without numbers are all alike, and the last one stands for them. Used on one
+ * event loop.
  */
 final class JoinedReplies {
     /** The number of parts of each request, the oldest first. */
@@ -15,6 +16,7 @@ final class JoinedReplies {
 
     private int taken;
     private long sum;
+    private boolean hasNumbers;
     private Optional<Answer> refusal = Optional.empty();
 
     /** Registers a request that is split into {@code parts} parts. */
@@ -29,21 +31,27 @@ final class JoinedReplies {
             return Optional.of(answer);
         }
         if (answer instanceof Answer.Accepted accepted) {
-            NumberWriter adder = (name, value) -> sum += value;
+            NumberWriter adder =
+                    (name, value) -> {
+                        sum += value;
+                        hasNumbers = true;
+                    };
             accepted.document().write(adder);
         } else if (refusal.isEmpty()) {
             refusal = Optional.of(answer);
         }
         taken++;
-        return taken < expected.element() ? Optional.empty() : Optional.of(finish());
+        return taken < expected.element() ? Optional.empty() : Optional.of(finish(answer));
     }
 
-    private Answer finish() {
+    private Answer finish(Answer last) {
         long total = sum;
-        Answer whole = refusal.orElseGet(() -> Answer.done(out -> out.number("count", total)));
+        Answer whole =
+                refusal.orElse(hasNumbers ? Answer.done(out -> out.number("count", total)) : last);
         expected.remove();
         taken = 0;
         sum = 0;
+        hasNumbers = false;
         refusal = Optional.empty();
         return whole;
     }

@@ -31,7 +31,10 @@ final class RespErrors {
             return "ERR " + malformed.detail();
         }
         if (answer instanceof Rejected rejected) {
-            return "ERR " + rejected.rejection().title();
+            String title = rejected.rejection().title();
+            return title.startsWith("WRONGTYPE ") || title.startsWith("CROSSSLOT ")
+                    ? title
+                    : "ERR " + title;
         }
         Unavailable unavailable = (Unavailable) answer;
         return word(unavailable.reason()) + " " + unavailable.detail();

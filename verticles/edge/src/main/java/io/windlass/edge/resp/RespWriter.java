@@ -89,6 +89,8 @@ final class RespWriter implements DocumentWriter {
     public void text(String name, String value) {
         if (name.equals(RespCommand.STATUS)) {
             simple(value);
+        } else if (name.equals(RespCommand.BYTES)) {
+            bulk(value);
         } else {
             name(value);
         }
@@ -141,7 +143,10 @@ final class RespWriter implements DocumentWriter {
     /** Documents with several values become nested arrays in RESP3 and are flattened in RESP2. */
     @Override
     public void list(String name, List<? extends Document> values) {
-        if (isResp3) {
+        if (name.equals(RespCommand.MAP)) {
+            map(values.size());
+            values.forEach(value -> value.write(this));
+        } else if (isResp3) {
             array(values.size());
             values.forEach(this::document);
         } else {
@@ -153,7 +158,7 @@ final class RespWriter implements DocumentWriter {
     @Override
     public void texts(String name, List<String> values) {
         array(values.size());
-        values.forEach(this::name);
+        values.forEach(name.equals(RespCommand.BYTES) ? this::bulk : this::name);
     }
 
     private void header(char type, long number) {

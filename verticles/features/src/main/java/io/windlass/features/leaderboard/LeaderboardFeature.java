@@ -4,12 +4,13 @@ import io.windlass.features.leaderboard.api.BoardEndpoints;
 import io.windlass.features.leaderboard.api.LeaderboardEndpoints;
 import io.windlass.features.leaderboard.api.LeaderboardGlossary;
 import io.windlass.features.leaderboard.api.LeaderboardPacked;
-import io.windlass.features.leaderboard.core.LeaderboardEvent;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.core.Winners;
+import io.windlass.features.leaderboard.keyrules.KeyCommand;
+import io.windlass.features.leaderboard.keyrules.KeyEvent;
 import io.windlass.features.leaderboard.resp.SortedSetCommands;
 import io.windlass.features.leaderboard.spread.FinalStandings;
 import io.windlass.kernel.answer.Rejection;
@@ -90,7 +91,7 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
 
     @Override
     public List<MessageType<Event<Leaderboards>>> events() {
-        return LeaderboardEvent.types();
+        return KeyEvent.allTypes();
     }
 
     @Override
@@ -105,7 +106,7 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
 
     @Override
     public List<Command<Leaderboards>> due(Leaderboards committed, long nowNanos) {
-        return committed.lifecycle().due(nowNanos, tombstonesKept);
+        return KeyCommand.due(committed, nowNanos, tombstonesKept);
     }
 
     @Override

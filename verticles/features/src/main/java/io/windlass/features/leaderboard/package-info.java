@@ -16,7 +16,9 @@
  *   api      HTTP endpoints, packed scores, live updates
  *   spread   reads over all partitions
  *   resp     the Redis commands
+ *   keyrules commands and events of hashes and expiries
  *   core     rows, commands, events, ranks and seasons
+ *   keyspace rows of hashes and expiries
  * </pre>
  */
 package io.windlass.features.leaderboard;

@@ -59,6 +59,14 @@ public interface Plan<S> {
      */
     record Call<S>(Consumer<Consumer<Supplier<Step<S>>>> call) implements Step<S> {}
 
+    /**
+     * Waits for room in the memory budget, and keeps it until the plan ends. A plan that waits too
+     * long is refused as overloaded.
+     *
+     * @param bytes the estimated memory that the following steps hold
+     */
+    record Reserve<S>(long bytes, Supplier<Step<S>> then) implements Step<S> {}
+
     /** Runs {@code step} and its successors, then continues with their answer. */
     static <S> Step<S> after(Step<S> step, Function<Answer, Step<S>> then) {
         Function<Step<S>, Step<S>> rest = next -> after(next, then);
@@ -76,6 +84,9 @@ public interface Plan<S> {
         }
         if (step instanceof Retry<S> retry) {
             return new Retry<>(() -> rest.apply(retry.again.get()), retry.otherwise);
+        }
+        if (step instanceof Reserve<S> reserve) {
+            return new Reserve<>(reserve.bytes, () -> rest.apply(reserve.then.get()));
         }
         if (step instanceof Call<S> call) {
             return new Call<>(

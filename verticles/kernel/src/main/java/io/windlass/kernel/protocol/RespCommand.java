@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Declares a Redis protocol (RESP) command that a feature serves.
@@ -52,6 +53,12 @@ public record RespCommand<S>(
     /** The name of an absent member that replaces a pair of a text and a number. */
     public static final String PAIR = "pair";
 
+    /** The name of a text, or a list of texts, that has one character per byte. */
+    public static final String BYTES = "bytes";
+
+    /** The name of a list of pairs that is a map in RESP3. */
+    public static final String MAP = "map";
+
     private static final Pattern OPTIONAL = Pattern.compile("\\[[^\\]]*\\]");
 
     /** Declares a command that is never split. */
@@ -74,16 +81,30 @@ public record RespCommand<S>(
 
     /** The keys among {@code arguments}, as the usage places them. */
     public List<String> keys(List<String> arguments) {
-        int count =
-                usage.contains("[key ...]") ? arguments.size() : usage.startsWith("key") ? 1 : 0;
-        return arguments.stream()
-                .limit(count)
+        return keyWords(arguments)
                 .map(
                         key ->
                                 new String(
                                         key.getBytes(StandardCharsets.ISO_8859_1),
                                         StandardCharsets.UTF_8))
                 .toList();
+    }
+
+    /** If {@code numkeys} is not plain digits, every argument behind it counts as a key. */
+    private Stream<String> keyWords(List<String> arguments) {
+        if (usage.startsWith("destination numkeys") && arguments.size() > 1) {
+            String count = arguments.get(1);
+            return Stream.concat(
+                    Stream.of(arguments.get(0)),
+                    arguments.stream()
+                            .skip(2)
+                            .limit(
+                                    count.matches("[0-9]{1,9}")
+                                            ? Integer.parseInt(count)
+                                            : arguments.size()));
+        }
+        int count = usage.startsWith("key newkey") ? 2 : usage.startsWith("key") ? 1 : 0;
+        return arguments.stream().limit(usage.contains("[key ...]") ? arguments.size() : count);
     }
 
     /** Reads the arguments of a command, or says what is wrong with them. */

@@ -10,6 +10,7 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Position;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.query.BoundLookup;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,16 +37,25 @@ final class PlanRun<S> {
     private final long startNanos = System.nanoTime();
     private long pauseNanos = PAUSE_NANOS;
     private boolean hasSubmitted;
+    private long reservedBytes;
 
     /**
      * The reply to the newest routed step, which the client gets if the plan ends with its answer.
      */
     private Optional<Reply> routed = Optional.empty();
 
-    PlanRun(Feature<S> feature, Submissions submissions, ReplyWay<Reply> onReply) {
+    PlanRun(Feature<S> feature, Submissions submissions, Consumer<Reply> onReply) {
         this.feature = feature;
         this.submissions = submissions;
-        this.onReply = onReply;
+        this.onReply =
+                submissions
+                        .forwarding()
+                        .callers()
+                        .home(
+                                reply -> {
+                                    release();
+                                    onReply.accept(reply);
+                                });
         this.partitions = submissions.groups().of(feature);
         this.home = submissions.forwarding().callers().home();
     }
@@ -98,6 +108,8 @@ final class PlanRun<S> {
                     });
         } else if (step instanceof Plan.Retry<S> retry) {
             pause(retry);
+        } else if (step instanceof Plan.Reserve<S> reserve) {
+            reserve(reserve);
         } else if (step instanceof Plan.Call<S> call) {
             call.call().accept(this::resume);
         } else {
@@ -121,6 +133,31 @@ final class PlanRun<S> {
         }
         routed = Optional.of(reply);
         answered(List.of(reply), then);
+    }
+
+    /**
+     * A quarter of the memory for commands stays free for queued ones. A plan counts as half of it
+     * at most, so that the largest ones run one at a time even in a small heap.
+     */
+    private void reserve(Plan.Reserve<S> step) {
+        MemoryPool pool = memory();
+        long bytes = Math.min(step.bytes(), pool.limit() / 2);
+        if (pool.free() - bytes >= pool.limit() / 4 && pool.tryAcquire(bytes)) {
+            reservedBytes += bytes;
+            run(step.then().get());
+        } else {
+            pause(new Plan.Retry<>(() -> step, NodeReplies.FULL));
+        }
+    }
+
+    private void release() {
+        if (reservedBytes > 0) {
+            memory().release(reservedBytes);
+        }
+    }
+
+    private MemoryPool memory() {
+        return partitions.get(0).settings().limits().budget().commands();
     }
 
     private void pause(Plan.Retry<S> retry) {

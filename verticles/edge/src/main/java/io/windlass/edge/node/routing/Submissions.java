@@ -29,7 +29,7 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
 
     /** Runs the steps of a plan. */
     <S> void run(Feature<S> feature, Plan<S> plan, Consumer<Reply> onReply) {
-        new PlanRun<>(feature, this, forwarding.callers().home(onReply)).start(plan);
+        new PlanRun<>(feature, this, onReply).start(plan);
     }
 
     /** Has the command of an intent decided in the one partition of its route. */

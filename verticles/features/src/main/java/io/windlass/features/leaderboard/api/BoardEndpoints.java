@@ -10,6 +10,7 @@ import io.windlass.features.leaderboard.core.OpenLeaderboard;
 import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.PlayerCommand;
 import io.windlass.features.leaderboard.core.SpreadNames;
+import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
@@ -103,7 +104,8 @@ public final class BoardEndpoints {
 
     /** The commands of leaderboards, and the one that gives them a precondition. */
     public static List<MessageType<Command<Leaderboards>>> commands() {
-        List<MessageType<Command<Leaderboards>>> own = MessageTypes.of(LeaderboardCommand.class);
+        List<MessageType<Command<Leaderboards>>> own =
+                MessageTypes.of(LeaderboardCommand.class, KeyCommand.class);
         return Stream.concat(own.stream(), Stream.of(CONDITIONS.command(own))).toList();
     }
 

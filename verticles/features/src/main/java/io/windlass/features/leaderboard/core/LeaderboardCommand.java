@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.RecordCommand;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Outcome;
 
 /** The commands of leaderboards. Numbers 0x0201 to 0x027F, never reused. */
@@ -19,6 +20,12 @@ public sealed interface LeaderboardCommand extends RecordCommand<Leaderboards>
                 PlayerCommand,
                 Remains.ClearRemains,
                 WinnersCommand {
+    /** The event that deletes a leaderboard which is not spread. */
+    static Event<Leaderboards> deletion(Leaderboard row, String id) {
+        return new BoardEvent.LeaderboardDeleted(
+                row.number(), new BoardCommand.DeleteLeaderboard(row.tenant(), id, 0));
+    }
+
     /** A refusal. */
     static Outcome<Leaderboards> refused(LeaderboardRejection rejection) {
         return Outcome.answered(Answer.rejected(rejection));

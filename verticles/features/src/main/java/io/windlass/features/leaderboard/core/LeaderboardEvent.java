@@ -1,9 +1,6 @@
 package io.windlass.features.leaderboard.core;
 
-import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Event;
-import io.windlass.kernel.rule.MessageType;
-import java.util.List;
 
 /** The events of leaderboards. Numbers 0x0281 to 0x02FF, never reused. */
 public sealed interface LeaderboardEvent extends Event<Leaderboards>
@@ -17,9 +14,4 @@ public sealed interface LeaderboardEvent extends Event<Leaderboards>
                 PlayerCommand.ProfileSet,
                 PlayerCommand.PlayerRemoved,
                 Remains.RemainsCleared,
-                WinnersCommand.WinnersEvent {
-    /** The types of all these events. */
-    static List<MessageType<Event<Leaderboards>>> types() {
-        return MessageTypes.of(LeaderboardEvent.class);
-    }
-}
+                WinnersCommand.WinnersEvent {}

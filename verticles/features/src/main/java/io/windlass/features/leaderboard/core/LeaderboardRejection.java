@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.endpoint.Preconditions;
@@ -46,10 +47,11 @@ public enum LeaderboardRejection implements Rejection {
         this.terms = new Terms(number, status, retry, title);
     }
 
-    /** These refusals, and that of a precondition. */
+    /** These refusals, those of Redis keys, and that of a precondition. */
     public static List<Rejection> all() {
-        return Stream.<Rejection>concat(
-                        Stream.of(values()), Stream.of(Preconditions.Refusal.values()))
+        return Stream.<Rejection[]>of(
+                        values(), KeyRejection.values(), Preconditions.Refusal.values())
+                .flatMap(Stream::of)
                 .toList();
     }
 

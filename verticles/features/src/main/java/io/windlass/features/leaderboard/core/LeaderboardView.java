@@ -22,6 +22,7 @@ import java.util.OptionalLong;
  */
 public final class LeaderboardView implements RowFollower {
     private static final int TOP = 10;
+    private static final int SCANNED_MAX = 100_000;
 
     private final Leaderboards state;
     private final Rows<Score> scores;
@@ -190,6 +191,23 @@ public final class LeaderboardView implements RowFollower {
                         limit,
                         (rank, row) -> entries.add(entry(leaderboard, rank, row)));
         return entries;
+    }
+
+    /**
+     * Adds up to {@code limit} unranked entries whose rows are below {@code end}, the last row
+     * first, and returns the next end. Rows only move down, so a scan that goes on to 0 misses no
+     * member.
+     */
+    public long scan(Leaderboard leaderboard, long end, int limit, List<Entry> found) {
+        int row = (int) Math.min(end, scores.count());
+        for (int last = Math.max(0, row - SCANNED_MAX); row > last && found.size() < limit; ) {
+            row--;
+            if (Score.season(scores.wordAt(row, Score.OWNERS)) == leaderboard.season()
+                    && Score.isRankedHere(scores.wordAt(row, Score.REACHED_AT))) {
+                found.add(new Entry(0, user(row), points(row), Profile.NONE));
+            }
+        }
+        return row;
     }
 
     /** The number of changes of a leaderboard. */

@@ -5,6 +5,7 @@ import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.features.leaderboard.core.Leaderboard.Rules;
+import io.windlass.features.leaderboard.keyspace.Keyspace;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
@@ -30,7 +31,7 @@ public final class Leaderboards {
     private static volatile Name newest = new Name(0, "", Hashes.ofTenantText(0, ""));
 
     public static final List<RowType<?>> TABLES =
-            List.of(
+            Keyspace.tablesAfter(
                     Leaderboard.ROWS,
                     NAMES,
                     Spread.ROWS,
@@ -64,6 +65,7 @@ public final class Leaderboards {
     private final Remains remains;
     private final Profiles profiles;
     private final Winners winners;
+    private final Keyspace keys;
 
     private record Name(int tenant, String leaderboard, Id128 hash) {}
 
@@ -88,6 +90,7 @@ public final class Leaderboards {
         this.remains = new Remains(this, source);
         this.profiles = new Profiles(source);
         this.winners = new Winners(this, source);
+        this.keys = new Keyspace(source);
         leaderboards.follow(ends);
         closedSeasons.follow(closed);
     }
@@ -131,6 +134,11 @@ public final class Leaderboards {
     /** The winners of seasons that wait for their webhook. */
     public Winners winners() {
         return winners;
+    }
+
+    /** The hashes and expiries of the Redis port. */
+    public Keyspace keys() {
+        return keys;
     }
 
     Profiles profiles() {

@@ -203,6 +203,7 @@ public final class Lifecycle {
     /** Returns the new row. A single-partition leaderboard with the id becomes spread. */
     Leaderboard open(OpenLeaderboard command, boolean isAscending, long endNanos, Moment moment) {
         Id128 name = Leaderboards.name(command.tenant(), command.id());
+        state.keys().removeExpiry(name);
         // Its scores are marked with their order.
         state.find(name).filter(row -> row.isAscending() != isAscending).ifPresent(this::delete);
         Optional<Leaderboard> existing = state.find(name);
@@ -246,14 +247,21 @@ public final class Lifecycle {
 
     /** Stores a row with the cron expression {@code reset}, which may be empty. */
     void put(Leaderboard row, String reset, long endNanos) {
+        removeExpiry(row);
         if (row.resetReference() != 0) {
             bytes.remove(row.resetReference());
         }
         leaderboards.put(row.resetting(reset.isEmpty() ? 0 : state.store(reset), endNanos));
     }
 
+    /** Settings and seasons take the right to operate, so the right to score must not end them. */
+    private void removeExpiry(Leaderboard row) {
+        state.keys().removeExpiry(Leaderboards.name(row.tenant(), state.idOf(row)));
+    }
+
     /** Frees the id at once, and leaves the scores to {@link Remains}. Called by events only. */
     public void delete(Leaderboard row) {
+
         put(row.deleted(), "", Leaderboard.NEVER);
         setZone(row, Cron.UTC);
         state.remains().add(row);
@@ -261,6 +269,7 @@ public final class Lifecycle {
 
     /** Closes the current season and starts one that ends at {@code endNanos}. */
     void closeSeason(Leaderboard row, long endNanos, Moment moment) {
+        removeExpiry(row);
         Season old = state.season(row.season());
         long next = state.nextSeason();
         long now = moment.timeNanos();

@@ -2,6 +2,8 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
+import io.windlass.features.leaderboard.keyspace.KeyRow;
+import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +18,18 @@ import java.util.OptionalInt;
  * @param leaderboard the leaderboard, if it exists
  */
 public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
+    /** The members under a Redis key: none if the key has expired or is a hash. */
+    public static Members of(Leaderboards state, Id128 name, Moment now) {
+        Optional<KeyRow> row = state.keys().find(name);
+        boolean isHidden = row.isPresent() && row.get().isHash() != row.get().hasExpired(now);
+        return new Members(state, isHidden ? Optional.empty() : state.find(name));
+    }
+
+    /** Whether this partition has and ranks all members. */
+    public boolean isRankedHere() {
+        return leaderboard.isEmpty() || leaderboard.get().rules().isRankedHere();
+    }
+
     public int size() {
         return leaderboard.map(state.view()::size).orElse(0);
     }

@@ -1,7 +1,9 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -70,14 +72,28 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-        Optional<Leaderboard> found = state.find(Leaderboards.name(tenant, leaderboard));
+        Id128 name = Leaderboards.name(tenant, leaderboard);
+        if (state.keys().hash(name, moment).isPresent()) {
+            return Outcome.refused(KeyRejection.WRONG_TYPE);
+        }
+        Optional<Leaderboard> found = state.find(name);
+        if (!state.keys().hasLeaderboardExpired(name, moment)) {
+            return decide(state, found);
+        }
+        Outcome<Leaderboards> afresh = decide(state, Optional.empty());
+        return afresh instanceof Outcome.Logged<Leaderboards> logged
+                ? logged.behind(LeaderboardCommand.deletion(found.orElseThrow(), leaderboard))
+                : afresh;
+    }
+
+    private Outcome<Leaderboards> decide(Leaderboards state, Optional<Leaderboard> found) {
         if (found.isPresent() && !found.get().rules().isRankedHere()) {
             return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARD_SPREAD);
         }
         if (found.isEmpty() && !state.hasRoomForSeason()) {
             return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARDS_EXHAUSTED);
         }
-        Optional<ScoreChanges> changes = ScoreChanges.of(this, state);
+        Optional<ScoreChanges> changes = ScoreChanges.of(this, state, found);
         if (changes.isEmpty()) {
             return LeaderboardCommand.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE);
         }

@@ -18,15 +18,16 @@ final class ScoreChanges {
     private int added;
     private int changed;
 
-    private ScoreChanges(PutScores command, Leaderboards state) {
+    private ScoreChanges(PutScores command, Leaderboards state, Optional<Leaderboard> leaderboard) {
         this.command = command;
         this.state = state;
-        this.leaderboard = state.find(Leaderboards.name(command.tenant(), command.leaderboard()));
+        this.leaderboard = leaderboard;
     }
 
     /** Computes the changes; empty if a score would overflow. */
-    static Optional<ScoreChanges> of(PutScores command, Leaderboards state) {
-        ScoreChanges changes = new ScoreChanges(command, state);
+    static Optional<ScoreChanges> of(
+            PutScores command, Leaderboards state, Optional<Leaderboard> leaderboard) {
+        ScoreChanges changes = new ScoreChanges(command, state, leaderboard);
         for (int i = 0; i < command.entries().size(); i++) {
             if (!changes.add(i)) {
                 return Optional.empty();

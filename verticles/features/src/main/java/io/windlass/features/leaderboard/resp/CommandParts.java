@@ -10,6 +10,9 @@ final class CommandParts {
      */
     private static final int MEMBERS_MAX = 1_000;
 
+    /** The bytes of arguments at which a part ends. An event may take twice as many. */
+    private static final int BYTES_MAX = 288 << 10;
+
     private CommandParts() {}
 
     /** Returns one part per argument. */
@@ -26,14 +29,19 @@ final class CommandParts {
      * @param words the number of arguments per member
      */
     static List<List<String>> ofMembers(List<String> arguments, int before, int words) {
-        int length = MEMBERS_MAX * words;
-        if (arguments.size() - before <= length) {
+        if (arguments.size() - before <= words) {
             return List.of(arguments);
         }
         List<List<String>> parts = new ArrayList<>();
-        for (int from = before; from < arguments.size(); from += length) {
+        for (int next = before; next < arguments.size(); ) {
             List<String> part = new ArrayList<>(arguments.subList(0, before));
-            part.addAll(arguments.subList(from, Math.min(from + length, arguments.size())));
+            int end = Math.min(next + MEMBERS_MAX * words, arguments.size());
+            for (int bytes = 0;
+                    next < end && (bytes < BYTES_MAX || (next - before) % words != 0);
+                    next++) {
+                part.add(arguments.get(next));
+                bytes += arguments.get(next).length();
+            }
             parts.add(part);
         }
         return parts;

@@ -1,13 +1,21 @@
 package io.windlass.features.leaderboard.resp;
 
+import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
+import io.windlass.features.leaderboard.keyrules.KeyCommand;
+import io.windlass.features.leaderboard.keyspace.KeyRow;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
@@ -20,23 +28,52 @@ import java.util.Optional;
 final class KeyQuestions {
     static final List<RespCommand<Leaderboards>> ALL =
             List.of(
-                    eachKey(
-                            SortedSetQuestions.ask(
-                                    "EXISTS",
-                                    "key [key ...]",
-                                    "chess",
-                                    (words, key) -> KeyQuestions::exists)),
-                    SortedSetQuestions.ask(
-                            "TYPE", "key", "chess", (words, key) -> KeyQuestions::type),
-                    eachKey(
-                            SortedSetQuestions.ask(
-                                    RespCommand.WATCH,
-                                    "key [key ...]",
-                                    "chess",
-                                    (words, key) -> KeyQuestions::version)),
+                    eachKey(ofAnyType("EXISTS", "key [key ...]", KeyQuestions::exists)),
+                    ofAnyType("TYPE", "key", KeyQuestions::type),
+                    eachKey(ofAnyType(RespCommand.WATCH, "key [key ...]", KeyQuestions::version)),
                     new RespCommand<>("DBSIZE", Scope.READ, "", List.of(), KeyQuestions::countAll));
 
     private KeyQuestions() {}
+
+    /** Parses the arguments after the key and returns the question. */
+    interface Reader {
+        Question<Leaderboards> read(RedisArguments words, Id128 key);
+    }
+
+    private interface Reply {
+        Answer of(Leaderboards state, Id128 key, Moment now);
+    }
+
+    /** A command that reads the key of its first argument. */
+    static RespCommand<Leaderboards> ask(String name, String usage, String example, Reader reader) {
+        return new RespCommand<>(
+                name,
+                Scope.READ,
+                usage,
+                List.of(example),
+                (tenant, arguments) -> {
+                    RedisArguments words = new RedisArguments(arguments);
+                    String key = words.sought(LeaderboardFields.KEY);
+                    Question<Leaderboards> question =
+                            reader.read(words, Leaderboards.name(tenant, key));
+
+                    return words.end(() -> new Verb.Inquiry<>(Route.of(tenant, key), question));
+                });
+    }
+
+    private static RespCommand<Leaderboards> ofAnyType(String name, String usage, Reply reply) {
+        return ask(
+                name,
+                usage,
+                "chess",
+                (words, key) ->
+                        (state, now) ->
+                                new Finding.Found<>(
+                                        Members.of(state, key, now).isRankedHere()
+                                                ? reply.of(state, key, now)
+                                                : Answer.rejected(
+                                                        LeaderboardRejection.LEADERBOARD_SPREAD)));
+    }
 
     /** Extends a single-key command to many keys, which may be in different partitions. */
     private static RespCommand<Leaderboards> eachKey(RespCommand<Leaderboards> one) {
@@ -49,18 +86,23 @@ final class KeyQuestions {
                 CommandParts::ofKeys);
     }
 
-    private static Answer exists(Members members) {
-        int count = members.size() > 0 ? 1 : 0;
-        return Answer.done(out -> out.number("count", count));
+    private static Answer exists(Leaderboards state, Id128 key, Moment now) {
+        return KeyCommand.number(KeyState.typeOf(state, key, now).equals(KeyState.NONE) ? 0 : 1);
     }
 
-    private static Answer type(Members members) {
-        String type = members.size() > 0 ? "zset" : "none";
+    private static Answer type(Leaderboards state, Id128 key, Moment now) {
+        String type = KeyState.typeOf(state, key, now);
         return Answer.done(out -> out.text(RespCommand.STATUS, type));
     }
 
-    private static Answer version(Members members) {
-        String version = members.version();
+    private static Answer version(Leaderboards state, Id128 key, Moment now) {
+        String version =
+                Members.of(state, key, now).version()
+                        + state.keys()
+                                .find(key)
+                                .filter(row -> !row.hasExpired(now))
+                                .map(row -> "/" + row.changedAt())
+                                .orElse("");
         return Answer.done(out -> out.text("version", version));
     }
 
@@ -69,9 +111,22 @@ final class KeyQuestions {
     }
 
     private record CountKeys(int tenant) implements RowLookup<Leaderboards, Long> {
+        /** Expired keys beyond these count until they are deleted, as in Redis. */
+        private static final int EXPIRED_MAX = 1_000;
+
         @Override
         public Long read(Leaderboards state, Moment now) {
-            return state.countWithMembers(tenant);
+            long expired =
+                    state.keys().expired(KeyRow.millis(now), EXPIRED_MAX).stream()
+                            .filter(row -> row.tenant() == tenant)
+                            .filter(
+                                    row ->
+                                            row.isHash()
+                                                    || new Members(state, state.find(row.name()))
+                                                                    .size()
+                                                            > 0)
+                            .count();
+            return state.countWithMembers(tenant) + state.keys().countHashes(tenant) - expired;
         }
     }
 

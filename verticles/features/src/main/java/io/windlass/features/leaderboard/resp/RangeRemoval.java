@@ -3,8 +3,6 @@ package io.windlass.features.leaderboard.resp;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.core.GuardedChange;
 import io.windlass.features.leaderboard.core.GuardedChange.Expected;
-import io.windlass.features.leaderboard.core.Leaderboard;
-import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
@@ -157,12 +155,11 @@ final class RangeRemoval implements Plan<Leaderboards> {
             implements Lookup<Leaderboards, Part> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards committed, Moment now, Consumer<Part> found) {
-            Optional<Leaderboard> row = committed.find(leaderboard);
-            if (row.isPresent() && !row.get().rules().isRankedHere()) {
-                return new Finding.Found<>(
-                        Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD));
+            Members members = Members.of(committed, leaderboard, now);
+            Optional<Answer> refusal = SortedSetQuestions.refusal(members, leaderboard, now);
+            if (refusal.isPresent()) {
+                return new Finding.Found<>(refusal.get());
             }
-            Members members = new Members(committed, row);
             Places places = range.in(members);
             int count = Math.min(Math.min(left, places.length()), STEP);
             boolean isLowestFirst = order == Order.LOWEST_FIRST;

@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ final class RedisArguments {
     static final String INVALID_ARGUMENT = "invalid-argument";
 
     private static final int ASCII_END = 0x80;
+    private static final int WEIGHT_PLACES_MAX = 20;
 
     static final String SYNTAX_ERROR = "syntax error";
 
@@ -52,6 +54,45 @@ final class RedisArguments {
                 ? word
                 : FieldTypes.utf8(word.getBytes(StandardCharsets.ISO_8859_1))
                         .orElse("\u0000" + word);
+    }
+
+    /** Reads an argument of any bytes, as one character per byte. */
+    String bytes(String name, int lengthMax) {
+        String word = word(name);
+        if (word.length() > lengthMax) {
+            refuse("a " + name + " has at most " + lengthMax + " bytes");
+        }
+        return word;
+    }
+
+    /** Reads the cursor of a scan. One that no reply can have had is past every element. */
+    long cursor() {
+        try {
+            long cursor = Long.parseUnsignedLong(word("cursor"));
+            return cursor < 0 ? Long.MAX_VALUE : cursor;
+        } catch (NumberFormatException notANumber) {
+            refuse("invalid cursor");
+            return 0;
+        }
+    }
+
+    /** Reads the factor of a source's scores. */
+    BigDecimal weight() {
+        Optional<BigDecimal> weight =
+                RedisNumbers.decimal(word("weight"))
+                        .filter(
+                                one ->
+                                        one.scale() >= -WEIGHT_PLACES_MAX
+                                                && one.scale() <= WEIGHT_PLACES_MAX);
+        if (weight.isEmpty()) {
+            refuse("weight value is not a float");
+        }
+        return weight.orElse(BigDecimal.ONE);
+    }
+
+    /** The error for a request that is past a limit or otherwise invalid. */
+    static Malformed refusal(String detail) {
+        return new Malformed(INVALID_ARGUMENT, "", detail);
     }
 
     /** Reads a score or increment as a 64-bit integer. */
@@ -117,7 +158,7 @@ final class RedisArguments {
     /** Records an error unless one is already recorded. */
     void refuse(String detail) {
         if (problem.isEmpty()) {
-            problem = Optional.of(new Malformed(INVALID_ARGUMENT, "", detail));
+            problem = Optional.of(refusal(detail));
         }
     }
 

@@ -20,7 +20,7 @@ final class RedisNumbers {
         }
     }
 
-    private static Optional<Long> whole(BigDecimal number) {
+    static Optional<Long> whole(BigDecimal number) {
         try {
             return Optional.of(number.longValueExact());
         } catch (ArithmeticException notWhole) {
@@ -45,7 +45,7 @@ final class RedisNumbers {
         };
     }
 
-    private static Optional<BigDecimal> decimal(String word) {
+    static Optional<BigDecimal> decimal(String word) {
         try {
             return word.length() > DIGITS_MAX
                     ? Optional.empty()

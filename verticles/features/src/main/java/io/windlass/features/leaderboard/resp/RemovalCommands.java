@@ -12,11 +12,10 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespCommand;
 import java.util.List;
 
-/** The Redis commands that remove members by rank or score, or empty a leaderboard. */
+/** The Redis commands that remove members by rank or score. */
 final class RemovalCommands {
     static final List<RespCommand<Leaderboards>> ALL =
             List.of(
@@ -27,9 +26,7 @@ final class RemovalCommands {
                             "ZREMRANGEBYSCORE",
                             "key min max",
                             "chess -inf (10",
-                            Order.HIGHEST_FIRST),
-                    delete("DEL"),
-                    delete("UNLINK"));
+                            Order.HIGHEST_FIRST));
 
     private RemovalCommands() {}
 
@@ -119,30 +116,5 @@ final class RemovalCommands {
         public Places in(Members members) {
             return new Places(most.above(members), least.from(members));
         }
-    }
-
-    private static RespCommand<Leaderboards> delete(String name) {
-        return new RespCommand<>(
-                name,
-                Scope.SCORE,
-                "key [key ...]",
-                List.of("chess"),
-                RemovalCommands::readDelete,
-                CommandParts::ofKeys);
-    }
-
-    private static Read<Verb.Demand<Leaderboards>> readDelete(int tenant, List<String> arguments) {
-        RedisArguments words = new RedisArguments(arguments);
-        String key = words.sought(LeaderboardFields.KEY);
-        return words.end(
-                () ->
-                        new Verb.Planned<>(
-                                new RangeRemoval(
-                                        tenant,
-                                        key,
-                                        Order.HIGHEST_FIRST,
-                                        new RangeRemoval.Between(0, Integer.MAX_VALUE),
-                                        removed ->
-                                                MembersRemoved.answer(removed.isEmpty() ? 0 : 1))));
     }
 }

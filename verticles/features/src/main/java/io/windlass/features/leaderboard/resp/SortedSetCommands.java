@@ -61,7 +61,15 @@ public final class SortedSetCommands {
                                             List.of("chess u3 u4", "chess u1"),
                                             SortedSetCommands::remove,
                                             words -> CommandParts.ofMembers(words, 1, 1))),
-                            Stream.of(RemovalCommands.ALL, SortedSetQuestions.ALL, KeyQuestions.ALL)
+                            Stream.of(
+                                            RemovalCommands.ALL,
+                                            SetCombination.ALL,
+                                            SortedSetQuestions.ALL,
+                                            HashCommands.ALL,
+                                            HashQuestions.ALL,
+                                            KeyCommands.ALL,
+                                            KeyScan.ALL,
+                                            KeyQuestions.ALL)
                                     .flatMap(List::stream))
                     .toList();
 

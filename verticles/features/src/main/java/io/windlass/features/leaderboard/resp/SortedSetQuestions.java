@@ -1,25 +1,24 @@
 package io.windlass.features.leaderboard.resp;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.features.leaderboard.core.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
+import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The Redis sorted-set commands that read leaderboards, plus the extension {@code ZAROUND}, which
@@ -69,6 +68,11 @@ final class SortedSetQuestions {
                             "chess +inf 3.5",
                             (words, key) -> SortedSetRange.readScores(words, true)::answer),
                     ask(
+                            "ZSCAN",
+                            "key " + ScanOptions.USAGE,
+                            "chess 0 MATCH u*",
+                            SortedSetQuestions::scan),
+                    ask(
                             "ZAROUND",
                             "key member count [WITHSCORES]",
                             "chess u1 4",
@@ -82,32 +86,65 @@ final class SortedSetQuestions {
     }
 
     /** A command that reads the leaderboard of its first argument. */
-    static RespCommand<Leaderboards> ask(String name, String usage, String example, Reader reader) {
-        return new RespCommand<>(
+    private static RespCommand<Leaderboards> ask(
+            String name, String usage, String example, Reader reader) {
+        return KeyQuestions.ask(
                 name,
-                Scope.READ,
                 usage,
-                List.of(example),
-                (tenant, arguments) -> {
-                    RedisArguments words = new RedisArguments(arguments);
-                    String key = words.sought(LeaderboardFields.KEY);
-                    Id128 leaderboard = Leaderboards.name(tenant, key);
-                    Function<Members, Answer> answer = reader.read(words, leaderboard);
-                    return words.end(
-                            () ->
-                                    new Verb.Inquiry<>(
-                                            Route.of(tenant, key), question(leaderboard, answer)));
+                example,
+                (words, key) -> {
+                    Function<Members, Answer> answer = reader.read(words, key);
+                    return (state, now) -> {
+                        Members members = Members.of(state, key, now);
+                        Optional<Answer> refusal = refusal(members, key, now);
+                        return new Finding.Found<>(
+                                refusal.isPresent() ? refusal.get() : answer.apply(members));
+                    };
                 });
     }
 
-    private static Question<Leaderboards> question(
-            Id128 leaderboard, Function<Members, Answer> answer) {
-        return (state, now) -> {
-            Optional<Leaderboard> found = state.find(leaderboard);
-            return new Finding.Found<>(
-                    found.isPresent() && !found.get().rules().isRankedHere()
-                            ? Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD)
-                            : answer.apply(new Members(state, found)));
+    /** The refusal for a key that cannot be read as a sorted set. */
+    static Optional<Answer> refusal(Members members, Id128 key, Moment now) {
+        if (!members.isRankedHere()) {
+            return Optional.of(Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD));
+        }
+        return members.state()
+                .keys()
+                .hash(key, now)
+                .map(hash -> Answer.rejected(KeyRejection.WRONG_TYPE));
+    }
+
+    /** A set that fits one reply is returned whole, in the order of Redis. */
+    private static Function<Members, Answer> scan(RedisArguments words, Id128 leaderboard) {
+        ScanOptions options = ScanOptions.read(words, false);
+        return members -> {
+            List<Entry> entries = new ArrayList<>();
+            long next = 0;
+            if (members.size() <= Math.max(options.count(), ScanOptions.COUNT_USUAL)) {
+                entries.addAll(members.read(0, members.size()));
+                Collections.reverse(entries);
+            } else {
+                long end = options.cursor() == 0 ? Long.MAX_VALUE : options.cursor();
+                next =
+                        members.state()
+                                .view()
+                                .scan(
+                                        members.leaderboard().orElseThrow(),
+                                        end,
+                                        options.count(),
+                                        entries);
+            }
+            return ScanOptions.answer(
+                    next,
+                    "members",
+                    entries.stream()
+                            .filter(one -> options.match().matchesName(one.user()))
+                            .flatMap(
+                                    one ->
+                                            Stream.of(
+                                                    one.user(),
+                                                    Long.toString(one.points().first())))
+                            .toList());
         };
     }
 

@@ -37,6 +37,9 @@ public final class Plans {
         if (step instanceof Plan.Query<S> query) {
             return query.then().apply(group.ask(query.asking()));
         }
+        if (step instanceof Plan.Reserve<S> reserve) {
+            return reserve.then().get();
+        }
         if (step instanceof Plan.Retry<S> retry) {
             return new Plan.Done<>(retry.otherwise());
         }

@@ -1,0 +1,169 @@
+package io.windlass.features.leaderboard.keyrules;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.core.LeaderboardCommand;
+import io.windlass.features.leaderboard.core.LeaderboardRejection;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.keyspace.HashField;
+import io.windlass.features.leaderboard.keyspace.KeyRejection;
+import io.windlass.features.leaderboard.keyspace.KeyRow;
+import io.windlass.features.leaderboard.keyspace.Keyspace;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.GuardedCommand;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Sets, increments or removes fields of a hash. The first field creates the hash, and the removal
+ * of the last one deletes it.
+ *
+ * @param expected the {@link KeyRow#changedAt} that the hash must have, 0 for a missing hash; empty
+ *     if any will do
+ */
+@Message(value = 0x0260, format = 3)
+public record ChangeHash(
+        int tenant, String key, Mode mode, List<Pair> pairs, Optional<Long> expected)
+        implements KeyCommand, GuardedCommand<Leaderboards> {
+    private static final int PAIR_BYTES = 128;
+
+    /** The Redis commands. */
+    public enum Mode implements StoredCode {
+        HSET(1),
+        HMSET(2),
+        HSETNX(3),
+        HINCRBY(4),
+        HDEL(5);
+
+        private final int code;
+
+        Mode(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+    }
+
+    /** A field with its value, its increment in digits, or an empty text for a removal. */
+    public record Pair(String field, String value) {}
+
+    @Override
+    public boolean isOpening() {
+        return !isFreeing();
+    }
+
+    @Override
+    public boolean isFreeing() {
+        return mode == Mode.HDEL;
+    }
+
+    @Override
+    public int bytes() {
+        return KeyCommand.super.bytes()
+                + pairs.stream()
+                        .mapToInt(one -> PAIR_BYTES + one.field.length() + one.value.length())
+                        .sum();
+    }
+
+    @Override
+    public Command<Leaderboards> guarded(
+            Leaderboards committed, List<Command<Leaderboards>> others) {
+        return new ChangeHash(tenant, key, mode, pairs, Optional.of(version(committed)));
+    }
+
+    private long version(Leaderboards state) {
+        return state.keys().find(name()).map(KeyRow::changedAt).orElse(0L);
+    }
+
+    private Id128 name() {
+        return Leaderboards.name(tenant, key);
+    }
+
+    @Override
+    public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+        if (expected.isPresent() && expected.get() != version(state)) {
+            return Outcome.refused(LeaderboardRejection.SCORES_CHANGED_MEANWHILE);
+        }
+        Optional<KeyRow> hash = state.keys().hash(name(), moment);
+        Optional<Leaderboard> board = hash.isPresent() ? Optional.empty() : state.find(name());
+        if (board.isPresent() && !state.keys().hasLeaderboardExpired(name(), moment)) {
+            return Outcome.refused(KeyRejection.WRONG_TYPE);
+        }
+        Outcome<Leaderboards> outcome =
+                decide(
+                        field ->
+                                hash.flatMap(
+                                        row -> state.keys().field(row.contents().hash(), field)));
+        return board.isPresent() && outcome instanceof Outcome.Logged<Leaderboards> logged
+                ? logged.behind(LeaderboardCommand.deletion(board.get(), key))
+                : outcome;
+    }
+
+    private Outcome<Leaderboards> decide(Function<String, Optional<HashField>> fields) {
+        if (mode == Mode.HINCRBY) {
+            return increment(fields.apply(pairs.get(0).field).map(HashField::value).orElse("0"));
+        }
+        long count =
+                pairs.stream()
+                        .map(Pair::field)
+                        .distinct()
+                        .filter(field -> fields.apply(field).isPresent() == (mode == Mode.HDEL))
+                        .count();
+        return count == 0 && (mode == Mode.HDEL || mode == Mode.HSETNX)
+                ? Outcome.answered(KeyCommand.number(0))
+                : Outcome.logged(new KeyEvent.HashChanged(count, this));
+    }
+
+    private Outcome<Leaderboards> increment(String value) {
+        try {
+            long before = Long.parseLong(value);
+            if (!Long.toString(before).equals(value)) {
+                return Outcome.refused(KeyRejection.FIELD_NOT_INTEGER);
+            }
+            long after = Math.addExact(before, Long.parseLong(pairs.get(0).value));
+            return Outcome.logged(new KeyEvent.HashChanged(after, this));
+        } catch (NumberFormatException notANumber) {
+            return Outcome.refused(KeyRejection.FIELD_NOT_INTEGER);
+        } catch (ArithmeticException overflow) {
+            return Outcome.refused(KeyRejection.FIELD_OUT_OF_RANGE);
+        }
+    }
+
+    /** Changes the rows; {@code result} is the new value of an increment. */
+    void apply(Keyspace keys, long result, Moment moment) {
+        long now = moment.sequence();
+        KeyRow row =
+                keys.hash(name(), moment)
+                        .orElse(
+                                new KeyRow(
+                                        name(),
+                                        tenant,
+                                        key,
+                                        new KeyRow.Contents(now, 0, 0),
+                                        now,
+                                        now,
+                                        KeyRow.NEVER));
+        KeyRow.Contents contents = row.contents();
+        for (Pair pair : pairs) {
+            String value = mode == Mode.HINCRBY ? Long.toString(result) : pair.value;
+            contents =
+                    mode == Mode.HDEL
+                            ? keys.remove(contents, pair.field)
+                            : keys.set(tenant, contents, pair.field, value);
+        }
+        KeyRow after = row.changed(contents, row.expiresAtMillis(), moment);
+        if (contents.size() == 0) {
+            keys.delete(after);
+        } else {
+            keys.put(after);
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.windlass.features.leaderboard.keyrules;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.core.LeaderboardCommand;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.keyspace.HashField;
+import io.windlass.features.leaderboard.keyspace.KeyRejection;
+import io.windlass.features.leaderboard.keyspace.KeyRow;
+import io.windlass.features.leaderboard.keyspace.Keyspace;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.protocol.RespCommand;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordCommand;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The commands of Redis keys. Numbers 0x0260 to 0x026F, never reused. */
+public sealed interface KeyCommand extends RecordCommand<Leaderboards>
+        permits ChangeHash,
+                SetExpiry,
+                ReplaceMembers,
+                KeyCommand.ReadExpiry,
+                KeyCommand.DeleteKey,
+                KeyCommand.RenameHash,
+                KeyCommand.PurgeFields {
+    Answer OK = Answer.done(out -> out.text(RespCommand.STATUS, "OK"));
+
+    /** An integer reply. */
+    static Answer number(long value) {
+        return Answer.done(out -> out.number("count", value));
+    }
+
+    /** The due commands of leaderboards, and those that delete expired keys and free fields. */
+    static List<Command<Leaderboards>> due(Leaderboards state, long nowNanos, int tombstonesKept) {
+        List<Command<Leaderboards>> due =
+                new ArrayList<>(state.lifecycle().due(nowNanos, tombstonesKept));
+        Keyspace committed = state.keys();
+        for (KeyRow row : committed.expired(nowNanos / 1_000_000, DeleteKey.DUE_MAX)) {
+            due.add(new DeleteKey(row.tenant(), row.id(), true));
+        }
+        int left = PurgeFields.DUE_FIELDS_MAX;
+        for (Keyspace.DeletedHash hash : committed.deleted(DeleteKey.DUE_MAX)) {
+            for (long from = 0; left > 0; ) {
+                List<HashField> fields =
+                        committed.fields(hash.hash(), from, PurgeFields.FIELDS_MAX);
+                if (fields.isEmpty()) {
+                    break;
+                }
+                due.add(
+                        new PurgeFields(
+                                hash.hash(), fields.stream().map(one -> one.id().name()).toList()));
+                from = fields.get(fields.size() - 1).order() + 1;
+                left -= fields.size();
+            }
+        }
+        return due;
+    }
+
+    /**
+     * Answers the time that a key has left, and logs nothing. It is a command because a question
+     * knows only the time of the newest event.
+     *
+     * @param unitMillis the unit of the answer
+     */
+    @Message(value = 0x0262, format = 3)
+    record ReadExpiry(int tenant, String key, int unitMillis) implements KeyCommand {
+        public static final long LASTING = -1;
+        public static final long MISSING = -2;
+
+        @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            Id128 name = Leaderboards.name(tenant, key);
+            Optional<KeyRow> row = state.keys().find(name);
+            long end = row.map(KeyRow::expiresAtMillis).orElse(KeyRow.NEVER);
+            long now = KeyRow.millis(moment);
+            if (end <= now || (row.isEmpty() && state.find(name).isEmpty())) {
+                return Outcome.answered(number(MISSING));
+            }
+            return Outcome.answered(
+                    number(
+                            end == KeyRow.NEVER
+                                    ? LASTING
+                                    : (end - now + unitMillis / 2) / unitMillis));
+        }
+    }
+
+    /**
+     * Deletes a hash, or a leaderboard that expires.
+     *
+     * @param isExpiry whether the key stays unless it has expired
+     */
+    @Message(value = 0x0263, format = 3)
+    record DeleteKey(int tenant, String key, boolean isExpiry) implements KeyCommand {
+        private static final int DUE_MAX = 1_000;
+
+        @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            Id128 name = Leaderboards.name(tenant, key);
+            Optional<KeyRow> row =
+                    state.keys().find(name).filter(one -> !isExpiry || one.hasExpired(moment));
+            if (row.isEmpty()) {
+                return Outcome.answered(number(0));
+            }
+            Optional<Leaderboard> board = row.get().isHash() ? Optional.empty() : state.find(name);
+            return Outcome.logged(
+                    board.map(one -> LeaderboardCommand.deletion(one, key))
+                            .orElse(new KeyEvent.KeyDeleted(this)));
+        }
+    }
+
+    /**
+     * Gives a hash another name in its partition.
+     *
+     * @param isNewOnly whether a hash with that name prevents it
+     */
+    @Message(value = 0x0264, format = 3)
+    record RenameHash(int tenant, String key, String newKey, boolean isNewOnly)
+            implements KeyCommand {
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            if (state.keys().hash(Leaderboards.name(tenant, key), moment).isEmpty()) {
+                return Outcome.refused(KeyRejection.NO_SUCH_KEY);
+            }
+            return isNewOnly
+                            && state.keys()
+                                    .hash(Leaderboards.name(tenant, newKey), moment)
+                                    .isPresent()
+                    ? Outcome.answered(number(0))
+                    : Outcome.logged(new KeyEvent.HashRenamed(this));
+        }
+    }
+
+    /** Frees fields of a deleted hash. Sent by the node, perhaps more than once. */
+    @Message(value = 0x0265, format = 3)
+    record PurgeFields(long hash, List<String> fields) implements KeyCommand {
+        private static final int FIELDS_MAX = 200;
+        private static final int DUE_FIELDS_MAX = 4_000;
+
+        @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            return fields.stream().anyMatch(one -> state.keys().field(hash, one).isPresent())
+                    ? Outcome.logged(new KeyEvent.FieldsPurged(this))
+                    : Outcome.answered(OK);
+        }
+    }
+}

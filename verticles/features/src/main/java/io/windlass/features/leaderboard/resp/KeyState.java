@@ -1,0 +1,165 @@
+package io.windlass.features.leaderboard.resp;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.core.LeaderboardRejection;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.Members;
+import io.windlass.features.leaderboard.keyrules.ReplaceMembers;
+import io.windlass.features.leaderboard.keyrules.SetExpiry;
+import io.windlass.features.leaderboard.keyspace.KeyRow;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * A key as a plan finds it in the committed rows.
+ *
+ * @param type {@link #NONE}, {@link #ZSET} or {@link #HASH}
+ * @param expiresAtMillis {@link KeyRow#NEVER}, or its expiry, which for a leaderboard may have
+ *     passed
+ * @param size the number of members of a sorted set
+ * @param mayExpire false for a leaderboard with settings or seasons
+ * @param members those of a sorted set, the highest score first, if they were asked for
+ */
+record KeyState(
+        String type,
+        long expiresAtMillis,
+        int size,
+        boolean mayExpire,
+        List<ReplaceMembers.Member> members) {
+    static final String NONE = "none";
+    static final String ZSET = "zset";
+    static final String HASH = "hash";
+
+    /** The limit of the members that one command reads from its sources, and its destination. */
+    static final int MEMBERS_MAX = 100_000;
+
+    private static final int NO_MEMBERS = -1;
+
+    /** The memory of a member with a usual name while a plan works on it. */
+    private static final int MEMBER_BYTES = 400;
+
+    private static final Answer TOO_MANY =
+            RedisArguments.refusal(
+                    "the command reads at most "
+                            + MEMBERS_MAX
+                            + " members of its sources, and replaces at most as many");
+
+    static String typeOf(Leaderboards state, Id128 name, Moment now) {
+        if (state.keys().hash(name, now).isPresent()) {
+            return HASH;
+        }
+        return Members.of(state, name, now).size() > 0 ? ZSET : NONE;
+    }
+
+    boolean exists() {
+        return !type.equals(NONE);
+    }
+
+    boolean isHash() {
+        return type.equals(HASH);
+    }
+
+    boolean expires() {
+        return expiresAtMillis != KeyRow.NEVER;
+    }
+
+    /** The step that reads a key without its members. */
+    static Plan.Step<Leaderboards> read(
+            int tenant, String key, Function<KeyState, Plan.Step<Leaderboards>> then) {
+        return read(tenant, key, NO_MEMBERS, then);
+    }
+
+    /** The step that reserves memory for the members that a plan will read, or refuses them. */
+    static Plan.Step<Leaderboards> reserve(
+            long ofSources, KeyState destination, Supplier<Plan.Step<Leaderboards>> then) {
+        return Math.max(ofSources, destination.size) > MEMBERS_MAX
+                ? new Plan.Done<>(TOO_MANY)
+                : new Plan.Reserve<>((ofSources + destination.size) * MEMBER_BYTES, then);
+    }
+
+    /** The step that reads a key with its members, and refuses more than {@code limit}. */
+    static Plan.Step<Leaderboards> read(
+            int tenant, String key, int limit, Function<KeyState, Plan.Step<Leaderboards>> then) {
+        return ask(
+                tenant,
+                key,
+                new ReadKey(Leaderboards.name(tenant, key), limit, Optional.empty()),
+                then);
+    }
+
+    /** The step that reads a key with those of {@code names} that it has, however large it is. */
+    static Plan.Step<Leaderboards> readAmong(
+            int tenant,
+            String key,
+            List<String> names,
+            Function<KeyState, Plan.Step<Leaderboards>> then) {
+        return ask(
+                tenant,
+                key,
+                new ReadKey(Leaderboards.name(tenant, key), NO_MEMBERS, Optional.of(names)),
+                then);
+    }
+
+    private static Plan.Step<Leaderboards> ask(
+            int tenant,
+            String key,
+            ReadKey lookup,
+            Function<KeyState, Plan.Step<Leaderboards>> then) {
+        KeyState[] found = new KeyState[1];
+        return new Plan.Query<>(
+                new Verb.Inquiry<>(Route.of(tenant, key), lookup.into(one -> found[0] = one)),
+                Plan.ifAccepted(() -> then.apply(found[0])));
+    }
+
+    private record ReadKey(Id128 name, int limit, Optional<List<String>> among)
+            implements Lookup<Leaderboards, KeyState> {
+        @Override
+        public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<KeyState> found) {
+            Members members = Members.of(state, name, now);
+            if (!members.isRankedHere()) {
+                return new Finding.Found<>(
+                        Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD));
+            }
+            if (limit != NO_MEMBERS && members.size() > limit) {
+                return new Finding.Found<>(TOO_MANY);
+            }
+            long expiry =
+                    state.keys()
+                            .find(name)
+                            .filter(row -> !row.isHash() || !row.hasExpired(now))
+                            .map(KeyRow::expiresAtMillis)
+                            .orElse(KeyRow.NEVER);
+            boolean mayExpire =
+                    members.leaderboard().map(row -> SetExpiry.isPlain(state, row)).orElse(true);
+            return Lookup.done(
+                    found,
+                    new KeyState(
+                            typeOf(state, name, now),
+                            expiry,
+                            members.size(),
+                            mayExpire,
+                            wanted(members)));
+        }
+
+        private List<ReplaceMembers.Member> wanted(Members members) {
+            if (among.isPresent()) {
+                return ReplaceMembers.Member.among(members, name, among.get());
+            }
+            return limit == NO_MEMBERS
+                    ? List.of()
+                    : members.read(0, members.size()).stream()
+                            .map(one -> new ReplaceMembers.Member(one.user(), one.points().first()))
+                            .toList();
+        }
+    }
+}

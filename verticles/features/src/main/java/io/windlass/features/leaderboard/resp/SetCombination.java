@@ -1,0 +1,184 @@
+package io.windlass.features.leaderboard.resp;
+
+import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.keyrules.KeyCommand;
+import io.windlass.features.leaderboard.keyrules.ReplaceMembers;
+import io.windlass.features.leaderboard.keyspace.KeyRejection;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.protocol.RespCommand;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+
+/**
+ * Serves {@code ZUNIONSTORE} and {@code ZINTERSTORE}: reads each source from its partition,
+ * combines the scores exactly, and replaces the destination. Used by one request, on one thread at
+ * a time.
+ */
+final class SetCombination implements Plan<Leaderboards> {
+    static final List<RespCommand<Leaderboards>> ALL =
+            List.of(command("ZUNIONSTORE", false), command("ZINTERSTORE", true));
+
+    private static final int SOURCES_MAX = 1_000;
+
+    private final KeySteps destination;
+    private final boolean isIntersection;
+    private final List<String> sources = new ArrayList<>();
+    private final List<BigDecimal> weights = new ArrayList<>();
+    private final List<Integer> sizes = new ArrayList<>();
+    private final Map<String, Total> totals = new LinkedHashMap<>();
+    private BinaryOperator<BigDecimal> aggregate = BigDecimal::add;
+    private int left = KeyState.MEMBERS_MAX;
+
+    /** The score of a member so far, and the number of sources that have it. */
+    private record Total(BigDecimal score, int sources) {}
+
+    private SetCombination(KeySteps destination, boolean isIntersection) {
+        this.destination = destination;
+        this.isIntersection = isIntersection;
+    }
+
+    private static RespCommand<Leaderboards> command(String name, boolean isIntersection) {
+        return new RespCommand<>(
+                name,
+                Scope.SCORE,
+                "destination numkeys key [key ...] [WEIGHTS weight ...] [AGGREGATE SUM|MIN|MAX]",
+                List.of("all 2 chess chess:old WEIGHTS 1 0 AGGREGATE MAX"),
+                (tenant, arguments) -> {
+                    RedisArguments words = new RedisArguments(arguments);
+                    SetCombination plan =
+                            new SetCombination(
+                                    new KeySteps(tenant, words.id(LeaderboardFields.KEY)),
+                                    isIntersection);
+                    plan.readSources(words, name);
+                    plan.readOptions(words);
+                    return words.end(() -> new Verb.Planned<>(plan));
+                });
+    }
+
+    private void readSources(RedisArguments words, String name) {
+        long count = words.number("numkeys");
+        if (count < 1) {
+            words.refuse(
+                    "at least 1 input key is needed for '"
+                            + name.toLowerCase(Locale.ROOT)
+                            + "' command");
+        } else if (count > words.left()) {
+            words.refuse(RedisArguments.SYNTAX_ERROR);
+        } else if (count > SOURCES_MAX) {
+            words.refuse("a command has at most " + SOURCES_MAX + " sources");
+        } else {
+            for (int i = 0; i < count; i++) {
+                sources.add(words.sought(LeaderboardFields.KEY));
+                weights.add(BigDecimal.ONE);
+            }
+        }
+    }
+
+    private void readOptions(RedisArguments words) {
+        while (true) {
+            if (words.left() > sources.size() && words.take("WEIGHTS")) {
+                weights.replaceAll(one -> words.weight());
+            } else if (!words.take("AGGREGATE")) {
+                return;
+            } else if (words.take("SUM")) {
+                aggregate = BigDecimal::add;
+            } else if (words.take("MIN")) {
+                aggregate = BigDecimal::min;
+            } else if (words.take("MAX")) {
+                aggregate = BigDecimal::max;
+            } else {
+                words.refuse(RedisArguments.SYNTAX_ERROR);
+            }
+        }
+    }
+
+    @Override
+    public Step<Leaderboards> begin(int partitions) {
+        return measure();
+    }
+
+    private Step<Leaderboards> measure() {
+        if (sizes.size() == sources.size()) {
+            return KeyState.read(destination.tenant(), destination.key(), this::reserve);
+        }
+        return KeyState.read(
+                destination.tenant(),
+                sources.get(sizes.size()),
+                found -> {
+                    sizes.add(found.size());
+                    return found.isHash()
+                            ? new Done<>(Answer.rejected(KeyRejection.WRONG_TYPE))
+                            : measure();
+                });
+    }
+
+    /** An intersection reads its smallest source, and looks up only those members in the others. */
+    private Step<Leaderboards> reserve(KeyState found) {
+        long members = sizes.stream().mapToLong(size -> size).sum();
+        if (isIntersection) {
+            int smallest = sizes.indexOf(Collections.min(sizes));
+            Collections.swap(sources, 0, smallest);
+            Collections.swap(weights, 0, smallest);
+            members = (long) sizes.get(smallest) * Math.max(1, sources.size() - 1);
+        }
+        return KeyState.reserve(members, found, () -> read(0));
+    }
+
+    private Step<Leaderboards> read(int index) {
+        int tenant = destination.tenant();
+        if (index == sources.size()) {
+            return KeyState.read(tenant, destination.key(), KeyState.MEMBERS_MAX, this::store);
+        }
+        return isIntersection && index > 0
+                ? KeyState.readAmong(
+                        tenant,
+                        sources.get(index),
+                        List.copyOf(totals.keySet()),
+                        found -> add(index, found))
+                : KeyState.read(tenant, sources.get(index), left, found -> add(index, found));
+    }
+
+    private Step<Leaderboards> add(int index, KeyState source) {
+
+        left -= source.members().size();
+        for (ReplaceMembers.Member member : source.members()) {
+            totals.merge(
+                    member.name(),
+                    new Total(BigDecimal.valueOf(member.score()).multiply(weights.get(index)), 1),
+                    (old, one) ->
+                            new Total(aggregate.apply(old.score, one.score), old.sources + 1));
+        }
+        return read(index + 1);
+    }
+
+    private Step<Leaderboards> store(KeyState found) {
+        totals.values().removeIf(total -> isIntersection && total.sources < sources.size());
+        List<ReplaceMembers.Member> members = new ArrayList<>();
+        for (Map.Entry<String, Total> total : totals.entrySet()) {
+            BigDecimal score = total.getValue().score;
+            Optional<Long> whole = RedisNumbers.whole(score);
+            if (whole.isEmpty()) {
+                return new Done<>(
+                        RedisArguments.refusal(
+                                "score " + score.toPlainString() + " is not a 64-bit integer"));
+            }
+            members.add(new ReplaceMembers.Member(total.getKey(), whole.get()));
+        }
+        return destination.replace(
+                found,
+                members,
+                Optional.empty(),
+                () -> new Done<>(KeyCommand.number(members.size())));
+    }
+}
