@@ -71,7 +71,7 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
     public AccessRules access() {
         return AccessRules.of("leaderboards", "id", "prefix")
                 .forUser("user", 205, 206, 207, 209)
-                .forUser(AccessRules.ANY_USER, 204, 210, 213, 214);
+                .forUser(AccessRules.ANY_USER, 204, 210, 214);
     }
 
     @Override

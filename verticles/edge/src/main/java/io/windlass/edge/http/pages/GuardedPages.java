@@ -14,9 +14,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Permission;
-import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.partition.Reply;
 import java.util.Optional;
@@ -44,7 +42,10 @@ record GuardedPages(NodeStatus status, Callers callers) {
                 "POST",
                 "/v1/tokens/renew",
                 new GuardedHandler(gate, Optional.empty(), tokens::renew));
-        handlers.add("GET", "/v1/whoami", new GuardedHandler(gate, Optional.empty(), this::whoami));
+        handlers.add(
+                "GET",
+                "/v1/whoami",
+                new GuardedHandler(gate, Optional.empty(), new WhoAmIPage(callers)::show));
         handlers.add(
                 "GET",
                 "/v1/audit/digest",
@@ -97,21 +98,6 @@ record GuardedPages(NodeStatus status, Callers callers) {
                                         Problem.statusOf(answer),
                                         () -> Responder.send(response, Reply.of(answer))))
                 .onFailure(bug -> Responder.fail(response, bug));
-    }
-
-    private void whoami(HttpServerRequest request, Caller caller) {
-        Principal principal = caller.principal();
-        NodePages.json(
-                request.response(),
-                out -> {
-                    out.number("tenant", Integer.toUnsignedLong(principal.tenant()));
-                    if (!principal.keyId().isEmpty()) {
-                        out.text("key_id", principal.keyId());
-                    }
-                    principal.user().ifPresent(user -> out.text("user", user));
-                    out.texts("grants", principal.grants().stream().map(Grant::text).toList());
-                    out.flag("runs_cluster", callers.mayRunCluster(principal));
-                });
     }
 
     private void digest(HttpServerRequest request) {
