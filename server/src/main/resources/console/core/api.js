@@ -12,6 +12,8 @@ export class Problem extends Error {
     this.status = status;
     /** @type {string} */
     this.code = body?.code ?? '';
+    /** @type {'not-executed' | 'rejected' | 'unknown'} */
+    this.outcome = body?.outcome ?? (status === 0 || status >= 500 ? 'unknown' : 'not-executed');
     /** @type {{pointer?: string, parameter?: string, detail: string}[]} */
     this.errors = body?.errors ?? [];
   }
@@ -81,7 +83,9 @@ export async function exchange(method, path, body, headers = {}) {
 
 /** @param {Response} response @returns {Promise<Json>} */
 export async function bodyOf(response) {
-  const text = await response.text();
+  const text = await response.text().catch(() => {
+    throw new Problem(0, 'The answer of the node was cut off.');
+  });
   return text && response.headers.get('Content-Type')?.includes('json') ? JSON.parse(text, exact) : text;
 }
 

@@ -89,8 +89,31 @@ function valuesOf(form, fields) {
 const errorAt = (error, { name }) => (error instanceof Problem ? error.errors : [])
   .find((one) => (one.pointer ?? one.parameter ?? '').split('/').includes(name))?.detail;
 
-/** Whether a second try is the same request, because the first may have been executed. @param {unknown} error */
-const isInDoubt = (error) => !(error instanceof Problem) || error.status === 0 || error.status >= 500;
+/**
+ * The request of a dialog. While it may have been executed, it can only be repeated, with the same values and the
+ * same id: a later refusal such as a rate limit says nothing about the first try.
+ * @param {Action['run']} run
+ */
+function attempts(run) {
+  let id = newId();
+  /** @type {Record<string, Json> | undefined} */
+  let doubted;
+  return {
+    isInDoubt: () => doubted !== undefined,
+    /** @param {Record<string, Json>} entered */
+    async send(entered) {
+      const values = doubted ?? entered;
+      try {
+        return await run({ ...values }, id);
+      } catch (error) {
+        if (!(error instanceof Problem)) throw error;
+        if (error.outcome === 'unknown') doubted = values;
+        else if (!doubted || error.outcome === 'rejected' || error.status === 400) [doubted, id] = [undefined, newId()];
+        throw error;
+      }
+    },
+  };
+}
 
 /** @param {Action} offer */
 async function open({ label, about, run, style = '', fields: given = [] }) {
@@ -101,13 +124,13 @@ async function open({ label, about, run, style = '', fields: given = [] }) {
   const title = html`<h2 id="dialog-title">${label}</h2>`;
   const close = (/** @type {string} */ text) => html`
     <button type="button" @click=${() => dialog.close()}>${text}</button>`;
-  let id = newId();
+  const request = attempts(run);
 
   const submit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     draw(true);
     try {
-      const result = await run(valuesOf(/** @type {HTMLFormElement} */ (event.target), fields), id);
+      const result = await request.send(valuesOf(/** @type {HTMLFormElement} */ (event.target), fields));
       if (result.show) {
         render(html`<div class="stack">${title}${result.show}<div class="row end">${close('Done')}</div></div>`,
           dialog);
@@ -119,11 +142,10 @@ async function open({ label, about, run, style = '', fields: given = [] }) {
       if (result.href) go(result.href);
       else refresh();
     } catch (error) {
-      if (!isInDoubt(error)) id = newId();
       if (!dialog.open) toast(messageOf(error), 'bad');
       draw(false, error);
       /** @type {HTMLElement | null} */ (
-        dialog.querySelector('[aria-invalid]') ?? dialog.querySelector('.primary'))?.focus();
+        dialog.querySelector('[aria-invalid]:enabled') ?? dialog.querySelector('.primary'))?.focus();
     }
   };
 
@@ -131,9 +153,12 @@ async function open({ label, about, run, style = '', fields: given = [] }) {
   function draw(isBusy, error) {
     const isGeneral = error && !fields.some((field) => errorAt(error, field));
     render(html`<form class="stack" @submit=${submit}>${title}${about && html`<p>${about}</p>`}
+      <fieldset class="stack" ?disabled=${isBusy || request.isInDoubt()} ?hidden=${fields.length === 0}>
       ${fields.map((field) => input({ ...field, label: field.label + (field.optional ? ' (optional)' : '') },
-    'dialog', errorAt(error, field)))}
-      <div role="alert">${isGeneral ? notice(messageOf(error), 'bad') : nothing}</div>
+    'dialog', errorAt(error, field)))}</fieldset>
+      <div role="alert" class="stack">${isGeneral ? notice(messageOf(error), 'bad') : nothing}
+        ${request.isInDoubt() ? notice('Confirm again to repeat this request. A new dialog sends a new one.', 'warn')
+    : nothing}</div>
       <div class="row end">${close('Back')}<button class="primary ${style.includes('danger') ? 'danger' : ''}"
         ?disabled=${isBusy}>${label}</button></div></form>`, dialog);
   }

@@ -82,8 +82,8 @@ export async function currencyField() {
  */
 export function outcome(word, noun, done) {
   if (['FAILED', 'REJECTED'].includes(word)) return { message: `The ${noun} has failed.`, tone: 'bad' };
-  return ['PENDING', 'PROCESSING', 'UNKNOWN', 'OPEN'].includes(word)
-    ? { message: `The ${noun} has not finished yet.`, tone: 'warn' } : { message: done };
+  return ['SUCCEEDED', 'PAID', 'HELD', 'VOIDED', 'CANCELLED'].includes(word)
+    ? { message: done } : { message: `The ${noun} has not finished yet.`, tone: 'warn' };
 }
 
 /** A number with its noun. @param {number} count @param {string} noun */

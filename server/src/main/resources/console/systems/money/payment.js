@@ -4,7 +4,7 @@ import { action } from '../../core/forms.js';
 import {
   badge, card, columns, facts, heading, html, id, link, money, nothing, source, table, time, timeline,
 } from '../../core/ui.js';
-import { STATUS, amountColumn, isZero, metadataOf, outcome, page, status, to, unlessZero } from './common.js';
+import { amountColumn, isZero, metadataOf, outcome, page, status, to, unlessZero } from './common.js';
 
 /** @typedef {import('../../core/api.js').Json} Json */
 
@@ -12,14 +12,21 @@ const HOTEL = 'hotel:';
 const path = (/** @type {string} */ name) => url`/v1/payments/${name}`;
 
 /** @type {import('../../core/forms.js').Field} */
-export const TEST_CARD = { name: 'card', label: 'Test card', options: [['pays', 'pays'], ['declined', 'is declined'],
-  ['times_out', 'pays, but the provider does not answer']] };
+export const TEST_CARD = { name: 'card', label: 'Test card', value: 'pays', options: [['pays', 'pays'],
+  ['declined', 'is declined'], ['times_out', 'pays, but the provider does not answer']] };
 
-/** The status, or what has happened to the money since the payment succeeded. @param {Json} payment */
-export function paymentBadge({ status: word, amount, refunded, disputed, charged_back: lost }) {
+/**
+ * The status, or what has happened to the money since the payment succeeded.
+ * @param {Json} payment @param {Json[]} refunds `refunded` counts the pending ones too
+ */
+export function paymentBadge({ payment_id: name, status: word, amount, refunded, disputed, charged_back: lost },
+  refunds) {
   if (!isZero(disputed)) return status('DISPUTED');
   if (!isZero(lost)) return status('CHARGED_BACK');
   if (word !== 'SUCCEEDED' || isZero(refunded)) return status(word);
+  if (refunds.some((one) => one.payment_id === name && one.status === 'PENDING')) {
+    return badge('refund pending', 'warn');
+  }
   return badge(refunded === amount ? 'refunded' : 'partly refunded');
 }
 
@@ -79,22 +86,31 @@ function changes({ payment_id: name, status: word, provider, checkout_url: check
   ];
 }
 
-/** The last steps: a payout belongs to a seller, not to one payment. @param {Json} payment @param {Json} order */
-function settlement({ currency }, order) {
-  const seller = to('seller', order.seller_id);
-  if (order.status === 'DELIVERED') {
-    return [{ title: 'Delivered', detail: html`What is left of ${id(order.order_id)} after your fee became payable to
-      ${seller}, whose page has the payouts.` }];
-  }
-  return order.status === 'PAID' && order.refunded !== order.amount ? [{ title: 'Waiting for delivery',
-    detail: html`The order of ${money(order.amount, currency)} can then be paid out to ${seller}.` }] : [];
+/**
+ * The last steps for one seller. A payout belongs to a seller, not to one payment.
+ * @param {Json} payment @param {string} name
+ */
+async function settlement({ orders }, name) {
+  const seller = to('seller', name);
+  const has = (/** @type {string} */ word) => orders.some((/** @type {Json} */ order) => (
+    order.seller_id === name && order.status === word && order.refunded !== order.amount));
+  const balance = has('DELIVERED') && await get(url`/v1/sellers/${name}/balance`);
+  return [
+    balance && { title: 'Delivered', detail: html`The money became payable to ${seller}, less your fee.` },
+    balance && { title: 'Payouts', detail: html`Of all orders of ${seller}, ${money(balance.paid_out, balance.currency)}
+      is paid out and ${money(balance.payable, balance.currency)} is payable.` },
+    has('PAID') && { title: 'Waiting for delivery', detail: html`The money can then be paid out to ${seller}.` },
+  ].filter(Boolean);
 }
 
 /** @param {Json} payment @param {Json[]} refunds @param {Json[]} disputes */
-function story(payment, refunds, disputes) {
+async function story(payment, refunds, disputes) {
+  const sellers = new Set(payment.orders.map((/** @type {Json} */ order) => order.seller_id));
+  const last = payment.attempts.at(-1);
   const dated = [
     ...payment.attempts.map((/** @type {Json} */ one) => ({ title: 'Charge', at: one.time,
-      detail: html`${one.result}${one.retry_at && html`; next attempt at ${time(one.retry_at)}`}` })),
+      detail: html`${one.result}${one === last && one.retry_at
+        ? html`; next attempt at ${time(one.retry_at)}` : ''}` })),
     ...refunds.map((one) => ({ title: html`Refund of ${money(one.amount, one.currency)} ${status(one.status)}`,
       at: one.created_at, detail: html`${id(one.refund_id)} ${one.last_result}` })),
     ...disputes.map((one) => ({ title: html`Dispute of ${money(one.amount, one.currency)} ${disputeBadge(one)}`,
@@ -103,7 +119,7 @@ function story(payment, refunds, disputes) {
   const waiting = { title: 'Waiting for the buyer', detail: html`The page expires at ${time(payment.expires_at)}.` };
   return timeline([{ title: 'Created', detail: `For the buyer ${payment.buyer}` }, ...dated,
     ...payment.status === 'REQUIRES_ACTION' ? [waiting] : [],
-    ...payment.orders.flatMap((/** @type {Json} */ order) => settlement(payment, order))]);
+    ...(await Promise.all([...sellers].map((name) => settlement(payment, name)))).flat()]);
 }
 
 /** @type {import('../../core/router.js').View} */
@@ -116,9 +132,9 @@ export async function paymentPage({ name }) {
     (/** @type {Json} */ order) => !isZero(order.refunded) || !isZero(order.refunds_failed));
   const [{ refunds }, { disputes }] = await Promise.all([
     hasRefunds ? get('/v1/refunds', own) : { refunds: [] }, get('/v1/disputes', own)]);
-  return html`${heading(html`${money(payment.amount, currency)} ${paymentBadge(payment)}`, {
+  return html`${heading(html`${money(payment.amount, currency)} ${paymentBadge(payment, refunds)}`, {
     parents: [{ text: 'Payments', href: '/console/payments' }], about: id(name), actions: changes(payment) })}
-  ${columns(card('Timeline', story(payment, refunds, disputes)), card('Payment', facts({
+  ${columns(card('Timeline', await story(payment, refunds, disputes)), card('Payment', facts({
     Buyer: link(url`/console/payments?buyer=${payment.buyer}`, payment.buyer), Description: payment.description,
     Provider: `${payment.provider}, ${payment.mode} mode`, Refunded: unlessZero(payment.refunded, currency),
     Disputed: unlessZero(payment.disputed, currency), 'Charged back': unlessZero(payment.charged_back, currency),
@@ -127,7 +143,8 @@ export async function paymentPage({ name }) {
   })))}
   ${card('Orders', table('Orders', [
     { label: 'Order', cell: (row) => html`${id(row.order_id)} ${row.description}` },
-    amountColumn('Amount'), amountColumn('Refunded', 'refunded'), STATUS,
+    amountColumn('Amount'), amountColumn('Refunded', 'refunded'),
+    { label: 'Status', cell: (row) => (row.status === 'OPEN' ? badge('unpaid') : status(row.status)) },
     { label: 'Seller', cell: (row) => to('seller', row.seller_id) },
     { label: '', cell: (row) => html`<div class="row">${orderActions(payment, row)}</div>` },
   ], payment.orders.map((/** @type {Json} */ order) => ({ ...order, currency }))))}

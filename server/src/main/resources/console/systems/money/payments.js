@@ -44,14 +44,18 @@ const testPayment = () => action({
   },
 });
 
-const paymentList = () => list({
-  path: '/v1/payments', member: 'payments',
-  filters: [statusFilter('REQUIRES_ACTION', 'PROCESSING', 'UNKNOWN', 'SUCCEEDED', 'FAILED', 'CANCELLED'),
-    { name: 'buyer', label: 'Buyer' }, DAY],
-  none: empty('No payments yet. Add a seller, then send a payment for one of its orders.'),
-  columns: [PAYMENT, amountColumn('Amount'), { label: 'Status', cell: paymentBadge },
-    { label: 'Buyer', cell: (row) => id(row.buyer) }, CREATED],
-});
+async function paymentList() {
+  const pending = await find('/v1/refunds', { status: 'PENDING', limit: 1000 });
+  return list({
+    path: '/v1/payments', member: 'payments',
+    filters: [statusFilter('REQUIRES_ACTION', 'PROCESSING', 'UNKNOWN', 'SUCCEEDED', 'FAILED', 'CANCELLED'),
+      { name: 'buyer', label: 'Buyer' }, DAY],
+    none: empty('No payments yet. Add a seller, then send a payment for one of its orders.'),
+    columns: [PAYMENT, amountColumn('Amount'),
+      { label: 'Status', cell: (row) => paymentBadge(row, pending?.refunds ?? []) },
+      { label: 'Buyer', cell: (row) => id(row.buyer) }, CREATED],
+  });
+}
 
 const refundList = () => list({
   path: '/v1/refunds', member: 'refunds', filters: [statusFilter('PENDING', 'SUCCEEDED', 'FAILED'), DAY],

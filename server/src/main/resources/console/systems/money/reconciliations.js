@@ -63,9 +63,9 @@ const resolve = (name, mismatch) => action({
     .then(() => ({ message: 'The mismatch is resolved.' })),
 });
 
-/** A reference names a payment, a refund, an account or nothing of ours. @param {Json} mismatch */
+/** A reference names a payment, a refund, an account, a payment's dispute or nothing of ours. @param {Json} mismatch */
 const reference = ({ kind, reference: name }) => (
-  id(name, kind === 'missing-here' ? undefined : url`/console/search?q=${name}`));
+  id(name, kind === 'missing-here' ? undefined : url`/console/search?q=${name.replace(/^dispute /, '')}`));
 
 /** @type {import('../../core/router.js').View} */
 export async function reconciliationPage({ name }) {

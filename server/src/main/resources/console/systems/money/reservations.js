@@ -73,7 +73,7 @@ const cancel = (stay, hasBegun) => action({
     const answer = await send('POST', `${path(stay)}/cancel`, values);
     const word = answer.refund_status ?? answer.status;
     const refund = isZero(answer.refund) ? '' : ` The refund is ${money(answer.refund, stay.currency)}.`;
-    return outcome(word, 'refund', `The reservation is cancelled.${refund}`);
+    return outcome(word, 'refund of the cancelled reservation', `The reservation is cancelled.${refund}`);
   },
 });
 
@@ -105,10 +105,10 @@ function changes(stay) {
 /** @param {Json} stay */
 function story(stay) {
   const { currency, transaction_id: transfer } = stay;
-  const paidWith = to('payment', stay.payment_id)
-    ?? (transfer && id(transfer, page.transfer({ transaction_id: transfer })));
-  const payment = paidWith
-    && { title: stay.payment_id ? 'Payment by card' : 'Payment from the wallet', detail: paidWith };
+  // A reservation names only its last transfer, which is the refund if there is one.
+  const last = transfer && id(transfer, page.transfer({ transaction_id: transfer }));
+  const payment = stay.payment_id ? { title: 'Payment by card', detail: to('payment', stay.payment_id) }
+    : last && { title: 'Payment from the wallet', detail: isZero(stay.refund) ? last : '' };
   const movements = stay.movements?.map((/** @type {Json} */ one) => ({
     title: html`${one.kind === 'payment' ? 'Payment' : 'Refund'} of ${money(one.amount, currency)}
       ${moneyBadge(one.status)}`,
@@ -123,7 +123,8 @@ function story(stay) {
       detail: stay.held_until && html`The rooms are held until ${time(stay.held_until)}.` }
       : { title: words[0].toUpperCase() + words.slice(1) },
     !movements && !isZero(stay.refund) && {
-      title: html`Refund of ${money(stay.refund, currency)} ${stay.refund_status && moneyBadge(stay.refund_status)}` },
+      title: html`Refund of ${money(stay.refund, currency)} ${stay.refund_status && moneyBadge(stay.refund_status)}`,
+      detail: last },
   ].filter(Boolean));
 }
 

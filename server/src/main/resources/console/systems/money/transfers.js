@@ -4,7 +4,7 @@ import { action, invalid } from '../../core/forms.js';
 import { list } from '../../core/list.js';
 import { go, here, query } from '../../core/router.js';
 import {
-  badge, card, columns, empty, facts, figures, heading, html, id, money, nothing, part, source, table, tabs, time,
+  badge, card, columns, empty, facts, figures, heading, html, id, money, nothing, source, table, tabs, time,
   timeline,
 } from '../../core/ui.js';
 import {
@@ -33,7 +33,7 @@ export const PARTIES = [
 /** @type {Column[]} */
 const COLUMNS = [
   { label: 'Transfer', cell: (row) => id(row.transaction_id, page.transfer(row)) },
-  amountColumn('Amount'), STATUS, ...PARTIES, { label: 'Time', cell: (row) => time(row.time) },
+  amountColumn('Amount'), STATUS, { label: 'Time', cell: (row) => time(row.time) }, ...PARTIES,
 ];
 
 /** Completes the request of a transfer or a hold. @param {Json} values @param {string} key */
@@ -57,8 +57,7 @@ export const transferAction = (from = '', style = 'primary') => action({
   async run(values, key) {
     const request = await payable(values, key);
     const answer = await send('POST', '/v1/transfers', request);
-    const done = `${money(request.amount, request.currency)} moved to ${request.to_account}.`;
-    return { ...outcome(answer.status, 'transfer', done), href: page.transfer(request) };
+    return { ...outcome(answer.status, 'transfer', 'The transfer is booked.'), href: page.transfer(request) };
   },
 });
 
@@ -69,7 +68,7 @@ export const holdAction = (from = '', style = '') => action({
     type: 'number', optional: true, hint: 'A week by default; never with 0' }],
   async run(values, key) {
     const hold = await send('POST', '/v1/holds', await payable(values, key));
-    return { ...outcome(hold.status, 'hold', 'The hold is placed.'), href: page.hold(hold) };
+    return { ...outcome(hold.status, 'hold', 'The hold is placed.'), href: page.hold({ ...values, hold_id: key }) };
   },
 });
 
@@ -106,9 +105,8 @@ const reverse = (transfer) => action({
   },
 });
 
-/** @param {string} path */
-async function phases(path) {
-  const { protocol, rows } = await get(path);
+/** @param {Json} answer */
+function phases({ protocol, rows }) {
   return html`<p class="quiet">Executed ${Reflect.get(PROTOCOLS, protocol)}.</p>${timeline(rows.map(
     (/** @type {Json} */ row) => ({
       title: html`${row.branch} · ${row.phase} ${badge(row.state)}`,
@@ -134,8 +132,7 @@ export async function transferPage({ name }) {
   if (!query('from_account')) return choice(name);
   const scope = { from_account: query('from_account'), to_account: query('to_account'), hold_id: query('hold_id') };
   const path = url`/v1/transfers/${name}`;
-  const [transfer, steps] = await Promise.all(
-    [get(path, scope), part(() => phases(withQuery(`${path}/phases`, scope)))]);
+  const [transfer, steps] = await Promise.all([get(path, scope), find(`${path}/phases`, scope)]);
   const { amount, currency, reversed, legs } = transfer;
   // The legs of a group have several receivers, so the id alone names its reversal.
   const opposite = (/** @type {string} */ other) => id(other, page.transfer(
@@ -150,7 +147,7 @@ export async function transferPage({ name }) {
     'Value date': transfer.value_date, Reversed: unlessZero(reversed, currency),
     Reverses: transfer.reverses && opposite(transfer.reverses),
     Hold: transfer.hold_id && id(transfer.hold_id, page.hold(transfer)), ...metadataOf(transfer.metadata),
-  })), card('Phases', steps))}
+  })), steps && card('Phases', phases(steps)))}
   ${legs?.length > 1 ? card('Legs', table('Legs', [{ label: 'Leg', cell: (row) => row.leg }, ...PARTIES,
     amountColumn('Amount'), amountColumn('Reversed', 'reversed')], legs)) : nothing}
   ${transfer.reversals.length > 0 ? card('Reversals', table('Reversals', [

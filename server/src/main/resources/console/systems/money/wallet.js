@@ -1,5 +1,5 @@
 /** The section of the wallet, with its live events and its trial balance. */
-import { curl, find, get, url, withQuery } from '../../core/api.js';
+import { curl, find, get, send, url, withQuery } from '../../core/api.js';
 import { filters } from '../../core/forms.js';
 import { count } from '../../core/list.js';
 import { query } from '../../core/router.js';
@@ -25,7 +25,9 @@ let tail = { account: '', cut: 'now', events: [] };
 async function newEvents() {
   const account = query('account_id');
   const before = tail.account === account ? tail : { cut: 'now', events: [] };
-  const read = await get('/v1/events', { from: before.cut, account_id: account, types: BUSINESS_EVENTS, limit: READ });
+  const read = await send('GET', withQuery('/v1/events',
+    { from: before.cut, account_id: account, types: BUSINESS_EVENTS, limit: READ }), undefined,
+  { Accept: 'application/json' });
   const events = [...read.events.reverse(), ...before.events].slice(0, SHOWN);
   tail = { account, events, cut: read.next_cursor ? 'now' : read.cut };
   const address = (/** @type {Json} */ row) => (row.type.startsWith('hold') ? page.hold(row) : page.transfer(row));
@@ -64,7 +66,7 @@ async function books() {
     { label: 'Since', cell: (row) => html`${time(row.time)} ${isLate(row) ? badge('late', 'bad') : ''}` },
   ], transit.rows.slice(0, SHOWN), empty('No transfer is between two partitions.')),
   counted(transit.total, 'transfer'))}
-  ${balance.partitions.length > 1 ? card('By partition', table('By partition', [
+  ${balance.partitions.length > 1 && parts.length > 0 ? card('By partition', table('By partition', [
     { label: 'Partition', cell: (row) => row.partition }, currency,
     { label: 'Accounts', number: true, cell: (row) => number(row.accounts) }, customers, amountColumn('Sum', 'sum'),
   ], parts)) : ''}
