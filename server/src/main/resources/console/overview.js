@@ -1,5 +1,5 @@
 /** The pages that span all systems: the overview and the search. */
-import { Problem, messageOf } from './core/api.js';
+import { Problem, get, messageOf } from './core/api.js';
 import { sparkline } from './core/chart.js';
 import { action } from './core/forms.js';
 import { rates } from './core/live.js';
@@ -17,8 +17,18 @@ const RATE_SECONDS = 10;
 
 const readable = () => SECTIONS.filter((section) => isOn(section) && may(`${section.system}:read`));
 
-/** @param {Section} section */
-async function read(section) {
+/**
+ * The groups that a first request creates, which fixes their number of partitions. A look at the overview must not.
+ * @type {Record<string, string | undefined>}
+ */
+const LAZY_GROUPS = { leaderboards: 'live', friends: 'live', places: 'live', queue: 'queue' };
+
+/** @param {Section} section @param {{name: string}[]} groups the groups that exist */
+async function read(section, groups) {
+  const group = LAZY_GROUPS[section.system];
+  if (group && !groups.some(({ name }) => name === group)) {
+    return { section, size: { count: 0, more: false, unit: ['', ''] }, failure: undefined, attention: [] };
+  }
   /** @type {string | undefined} */
   let failure;
   const fail = (/** @type {unknown} */ error) => {
@@ -83,7 +93,8 @@ const links = (rows, label, none) => table(label, [
 
 async function overviewPage() {
   if (Date.now() - readAt > READ_MILLIS) {
-    reports = await Promise.all(readable().map(read));
+    const { groups } = await get('/v1/info');
+    reports = await Promise.all(readable().map((section) => read(section, groups)));
     readAt = Date.now();
   }
   const systems = SECTIONS.filter((section) => section.count);
