@@ -14,8 +14,10 @@ const server = http.createServer((request, response) => {
   const friendship = /^\/v1\/users\/(\w+)\/friends\/(\w+)$/.exec(request.url);
   if (!friendship) return response.end(`windlass_live_writes_total ${writes}\n`);
   const [one, other] = friendship.slice(1).map(user);
-  one.friends.push(other);
-  other.friends.push(one);
+  if (!one.friends.includes(other)) {
+    one.friends.push(other);
+    other.friends.push(one);
+  }
   response.end();
 });
 

@@ -1,6 +1,9 @@
 package io.windlass.perf.bench;
 
 import io.windlass.perf.bench.load.BenchException;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -38,6 +41,23 @@ public final class Bench implements Runnable {
 
     /** Runs one measurement. */
     public static void main(String[] arguments) {
+        System.exit(execute(arguments));
+    }
+
+    @Command(
+            name = "serial",
+            description = {
+                "Runs the commands of standard input, one a line, in one JVM, which stays warm.",
+                "The output of each ends with exit=CODE."
+            },
+            mixinStandardHelpOptions = true)
+    void serial() {
+        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                .lines()
+                .forEach(line -> System.out.println("exit=" + execute(line.split(" ", -1))));
+    }
+
+    private static int execute(String[] arguments) {
         CommandLine line = new CommandLine(new Bench());
         line.setExecutionExceptionHandler(
                 (problem, command, parsed) -> {
@@ -47,7 +67,7 @@ public final class Bench implements Runnable {
                     System.err.println("scripts/bench: " + problem.getMessage());
                     return 1;
                 });
-        System.exit(line.execute(arguments));
+        return line.execute(arguments);
     }
 
     @Override

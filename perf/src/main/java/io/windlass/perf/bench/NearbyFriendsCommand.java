@@ -115,6 +115,9 @@ final class NearbyFriendsCommand implements Callable<Integer> {
                     .number("client_cpu_s_per_million", client / millions)
                     .text("jdk", Runtime.version().toString())
                     .print(System.out);
+            for (Walker walker : walkers) {
+                walker.close();
+            }
         }
         return 0;
     }

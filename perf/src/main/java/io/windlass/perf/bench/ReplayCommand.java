@@ -16,7 +16,10 @@ import io.windlass.perf.bench.load.Scratch;
 import io.windlass.perf.bench.load.Skew;
 import io.windlass.perf.bench.load.Tally;
 import io.windlass.perf.bench.load.Waits;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
@@ -34,7 +37,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class ReplayCommand implements Callable<Integer> {
     private static final Pattern REPLAYED =
-            Pattern.compile("replayed (\\d+) frames with (\\d+) events in ([0-9.]+) s");
+            Pattern.compile("partition 1 replayed (\\d+) frames with (\\d+) events in ([0-9.]+) s");
     private static final String[] NO_SNAPSHOT = {
         "snapshot.events=1000000000000", "snapshot.bytes=1000000000000"
     };
@@ -63,21 +66,32 @@ final class ReplayCommand implements Callable<Integer> {
             description = "start from a snapshot of it all instead of reading the events")
     private boolean snapshot;
 
+    @Option(
+            names = "--directory",
+            paramLabel = "DIR",
+            description = "an existing one, which keeps the log for further calls; no rebuilt_")
+    private Optional<Path> directory = Optional.empty();
+
     @Override
     public Integer call() {
         Vertx vertx = Generator.vertx();
         try (Scratch scratch = Scratch.make()) {
-            write(vertx, scratch);
-            if (snapshot) {
-                makeSnapshot(scratch);
+            Path place = directory.orElse(scratch.path());
+            if (!Files.exists(place.resolve("data"))) {
+                write(vertx, place);
+                if (snapshot) {
+                    makeSnapshot(place);
+                }
             }
             long begin = System.nanoTime();
             Figures figures;
-            try (OwnProcess again = OwnProcess.node(scratch.path(), List.of(), NO_SNAPSHOT)) {
+            try (OwnProcess again = OwnProcess.node(place, List.of(), NO_SNAPSHOT)) {
                 double readyMillis = (System.nanoTime() - begin) / MILLIS;
                 figures = figures(again.log(), readyMillis);
             }
-            Rebuilt.of(scratch.path().resolve("data")).addTo(figures);
+            if (directory.isEmpty()) {
+                Rebuilt.of(place.resolve("data")).addTo(figures);
+            }
             figures.print(System.out);
         } finally {
             Waits.on(vertx.close());
@@ -85,8 +99,8 @@ final class ReplayCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void write(Vertx vertx, Scratch scratch) {
-        try (OwnProcess node = OwnProcess.node(scratch.path(), List.of(), NO_SNAPSHOT)) {
+    private void write(Vertx vertx, Path place) {
+        try (OwnProcess node = OwnProcess.node(place, List.of(), NO_SNAPSHOT)) {
             SocketAddress address = SocketAddress.inetSocketAddress(node.port(), "127.0.0.1");
             BenchAccounts opened = new BenchAccounts("00000000", accounts, 1);
             JsonTransfers source = new JsonTransfers(opened, Skew.UNIFORM);
@@ -103,8 +117,8 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
-    private static void makeSnapshot(Scratch scratch) {
-        try (OwnProcess node = OwnProcess.node(scratch.path(), List.of(), SNAPSHOT)) {
+    private static void makeSnapshot(Path place) {
+        try (OwnProcess node = OwnProcess.node(place, List.of(), SNAPSHOT)) {
             while (!node.log().contains(SNAPSHOT_MADE)) {
                 LockSupport.parkNanos(LOOK_NANOS);
             }

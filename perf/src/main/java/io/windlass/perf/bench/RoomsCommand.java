@@ -52,12 +52,13 @@ final class RoomsCommand implements Callable<Integer> {
     }
 
     private Figures measure(Vertx vertx, Subject subject) {
-        open(subject, "hot", MANY);
+        String hotel = "hot-" + System.currentTimeMillis();
+        open(subject, hotel, MANY);
         try (Load line = Load.connect(vertx, subject.address(), load.connections, load.inFlight)) {
             Stretch stretch =
                     Stretch.run(
                             (pace, nanos) ->
-                                    line.run(new Drafts("hot", Long.MAX_VALUE), pace, nanos),
+                                    line.run(new Drafts(hotel, Long.MAX_VALUE), pace, nanos),
                             load,
                             1,
                             subject::cpuSeconds);

@@ -59,11 +59,14 @@ final class SamplesCommand implements Callable<Integer> {
     private Figures measure(Subject subject) {
         String api = "http://" + subject.address() + "/api/v1/";
         Figures figures = new Figures();
+        // Each call has series of its own, so that a server can be measured again.
+        String written = "m" + endMillis + "_total";
+        String queried = "q" + endMillis + "_total";
         // Write the past hour first: Prometheus refuses samples far behind its newest one.
-        write(api, requests(List.of(new SampleWrites("q_total", 0, BATCH)), ROUNDS_IN_AN_HOUR, 0));
+        write(api, requests(List.of(new SampleWrites(queried, 0, BATCH)), ROUNDS_IN_AN_HOUR, 0));
         List<SampleWrites> senders =
                 IntStream.range(0, agents)
-                        .mapToObj(agent -> new SampleWrites("m_total", agent * BATCH, BATCH))
+                        .mapToObj(agent -> new SampleWrites(written, agent * BATCH, BATCH))
                         .toList();
         write(api, requests(senders, WARM_UP_ROUNDS, rounds));
         List<List<byte[]>> measured = requests(senders, rounds, 0);
@@ -71,9 +74,9 @@ final class SamplesCommand implements Callable<Integer> {
         write(api, measured);
         figures.number(
                 "samples_per_s", 1e9 * agents * BATCH * rounds / (System.nanoTime() - start));
-        awaitStored(api, "m_total", (long) agents * BATCH * (WARM_UP_ROUNDS + rounds));
-        awaitStored(api, "q_total", (long) BATCH * ROUNDS_IN_AN_HOUR);
-        return figures.number("query_p50_ms", queryMillis(api));
+        awaitStored(api, written, (long) agents * BATCH * (WARM_UP_ROUNDS + rounds));
+        awaitStored(api, queried, (long) BATCH * ROUNDS_IN_AN_HOUR);
+        return figures.number("query_p50_ms", queryMillis(api, queried));
     }
 
     /** Builds the request bodies for each connection; {@code later} more rounds lead up to now. */
@@ -118,11 +121,13 @@ final class SamplesCommand implements Callable<Integer> {
     }
 
     /** The median time of the query, after as many runs for the warm-up. */
-    private double queryMillis(String api) {
+    private double queryMillis(String api, String metric) {
         long end = endMillis / 1_000;
         String url =
                 api
-                        + "query_range?query=sum+by+(host)+(rate(q_total%5B1m%5D))&step=15&start="
+                        + "query_range?query=sum+by+(host)+(rate("
+                        + metric
+                        + "%5B1m%5D))&step=15&start="
                         + (end - 3_600)
                         + "&end="
                         + end;

@@ -52,8 +52,14 @@ final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--searches",
             paramLabel = "N",
-            description = "for each radius and index, after as many to warm up (${DEFAULT-VALUE})")
+            description = "for each radius and index in a round (${DEFAULT-VALUE})")
     private int searches = 10_000;
+
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "after one to warm up (${DEFAULT-VALUE})")
+    private int rounds = 1;
 
     private final Random random = new Random(11);
     private final Figures figures = new Figures();
@@ -62,19 +68,26 @@ final class SearchCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         places = DensePlaces.of(points, random);
-        figures.number("points", (long) points);
         try (Subject node = Subject.at("");
                 OwnRedis redis = new OwnRedis(node.directory())) {
             load(redis);
             load(node);
-            measure("500m", 500, node, redis, Math.max(1, searches / 5));
-            measure("5km", 5_000, node, redis, Math.max(1, searches / 100));
-            measure("20km", 20_000, node, redis, Math.max(1, searches / 1_000));
+            for (int round = 0; round <= rounds; round++) {
+                figures.number("round", (long) round);
+                measure("500m", 500, node, redis, Math.max(1, searches / 5));
+                measure("5km", 5_000, node, redis, Math.max(1, searches / 100));
+                measure("20km", 20_000, node, redis, Math.max(1, searches / 1_000));
+                if (round > 0) {
+                    figures.print(System.out);
+                }
+            }
             for (int i = 0; i < compared; i++) {
                 compare(node, INDEXES.get(i % INDEXES.size()), redis);
             }
         }
-        figures.number("compared", (long) compared)
+        new Figures()
+                .number("points", (long) points)
+                .number("compared", (long) compared)
                 .text("jdk", Runtime.version().toString())
                 .print(System.out);
         return 0;
@@ -121,7 +134,6 @@ final class SearchCommand implements Callable<Integer> {
         figures.number("redis_" + name + "_us", theirs);
         for (String index : INDEXES) {
             Runnable search = () -> search(node, index, anywhere(), radius);
-            IntStream.range(0, searches).forEach(i -> search.run());
             double own = micros(() -> node.cpuSeconds().orElseThrow(), searches, search);
             figures.number(index + "_" + name + "_us", own);
             if (index.equals(INDEXES.get(0))) {

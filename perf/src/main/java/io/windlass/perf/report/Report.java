@@ -1,89 +1,126 @@
 package io.windlass.perf.report;
 
+import io.windlass.perf.report.Rounds.Comparison;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Brings the table of current figures up to date: {@code Report RAW_DIRECTORY TABLE}. Rows without
- * a value in the outputs are left unchanged.
+ * Renders the outputs of the parts. {@code Report RAW --print PART} prints the rows of a part, and
+ * exits with 1 if one is not measured. {@code Report RAW --write DIRECTORY} writes page and chart.
  */
 public final class Report {
-    private static final String ROW = "| ";
-    private static final int HEAD_LINES = 2;
+    private static final String HEAD =
+            """
+            | what | Windlass | peer or limit | its value | ratio | spread | better |
+            |---|---:|---|---:|---:|---:|---|
+            """;
+    private static final String INTRODUCTION =
+            """
+            # Current figures
 
-    private Report() {}
+            `scripts/bench report` writes this page. It measures Windlass and each peer or limit in
+            turns, on one machine, which the load generator shares. A value is the median of the
+            rounds. The ratio is the median of Windlass's value divided by the other one of the same
+            round, and the spread its lowest and highest. Ratios carry over to another machine
+            better than values do.
 
-    /** Reads the outputs and writes the table. */
+            [Performance](../../server/src/main/resources/manual/performance.md) explains what the
+            figures depend on.
+
+            | run | |
+            |---|---|
+            """;
+
+    private final Path raw;
+
+    Report(Path raw) {
+        this.raw = raw;
+    }
+
+    /** Prints a part or writes the page. */
     public static void main(String[] arguments) throws IOException {
-        Path raw = Path.of(arguments[0]);
-        Path table = Path.of(arguments[1]);
-        List<String> lines = Files.readAllLines(table);
-        int first = firstRow(lines);
-        Map<String, String> rows = new LinkedHashMap<>();
-        Figure.ALL.forEach(figure -> rows.put(figure.title(), ""));
-        for (String line : lines.subList(first, lines.size())) {
-            rows.put(line.split(" \\| ", 2)[0].substring(ROW.length()), line);
+        Report report = new Report(Path.of(arguments[0]));
+        if (arguments[1].equals("--write")) {
+            Files.writeString(Path.of(arguments[2], "current.md"), report.page());
+            Files.writeString(Path.of(arguments[2], "current.svg"), report.chart());
+            return;
         }
-        for (Figure figure : Figure.ALL) {
-            row(raw, figure).ifPresent(row -> rows.put(figure.title(), row));
-        }
-        List<String> all = new ArrayList<>(lines.subList(0, first));
-        rows.values().stream().filter(row -> !row.isEmpty()).forEach(all::add);
-        Files.write(table, all);
+        List<Figure> figures =
+                Figure.ALL.stream().filter(figure -> figure.part().equals(arguments[2])).toList();
+        System.out.println(
+                figures.stream().map(report::row).collect(Collectors.joining("", HEAD, "")));
+        System.exit(figures.stream().map(report::compare).allMatch(Optional::isPresent) ? 0 : 1);
     }
 
-    /** Finds the first row of the last table, which ends the file. */
-    private static int firstRow(List<String> lines) {
-        int line = lines.size();
-        while (line > 0 && lines.get(line - 1).startsWith("|")) {
-            line--;
+    String page() {
+        StringBuilder page = new StringBuilder(INTRODUCTION);
+        for (String key : List.of("machine", "date", "commit", "rounds", "peers")) {
+            page.append("| ").append(key).append(" | ").append(texts(key)).append(" |\n");
         }
-        return line + HEAD_LINES;
+        String table = "";
+        for (Figure figure : Figure.ON_PAGE) {
+            if (!figure.table().equals(table)) {
+                table = figure.table();
+                page.append("\n## ").append(table).append("\n\n").append(HEAD);
+            }
+            page.append(row(figure));
+        }
+        return page.toString();
     }
 
-    private static Optional<String> row(Path raw, Figure figure) throws IOException {
-        Rounds rounds = Rounds.read(raw, figure.step());
-        List<Double> values = rounds.values(figure.key());
-        if (values.isEmpty()) {
-            return Optional.empty();
-        }
-        List<String> peers = new ArrayList<>();
-        for (Figure.Peer peer : figure.peers()) {
-            Rounds measured = Rounds.read(raw, peer.step());
-            String name = (peer.name() + " " + measured.text("version")).strip();
-            measured.median(peer.key()).ifPresent(value -> peers.add(name + ": " + shown(value)));
-        }
-        String spread = shown(values.get(0)) + " to " + shown(values.get(values.size() - 1));
-        List<String> cells =
-                List.of(
+    String chart() {
+        Chart chart = new Chart();
+        Figure.ON_PAGE.stream()
+                .filter(figure -> !figure.label().isEmpty())
+                .forEach(figure -> compare(figure).ifPresent(found -> chart.add(figure, found)));
+        return chart.svg(texts("machine"));
+    }
+
+    /** Formats a value with three significant digits, since runs differ in the second already. */
+    static String shown(double value) {
+        BigDecimal rounded = BigDecimal.valueOf(value).round(new MathContext(3));
+        int decimals = Math.max(0, 3 - rounded.precision() + rounded.scale());
+        return String.format(Locale.ROOT, "%,." + decimals + "f", rounded);
+    }
+
+    /** The different values of a key in all parts; parts of several runs may have several. */
+    private String texts(String key) {
+        return Figure.ON_PAGE.stream()
+                .map(Figure::part)
+                .distinct()
+                .flatMap(part -> Rounds.read(raw, part).texts(key).stream())
+                .distinct()
+                .collect(Collectors.joining("; "));
+    }
+
+    private Optional<Comparison> compare(Figure figure) {
+        return Rounds.read(raw, figure.part()).compare(figure.key(), figure.peerKey());
+    }
+
+    private String row(Figure figure) {
+        Optional<Comparison> found = compare(figure);
+        return Stream.of(
                         figure.title(),
-                        shown(rounds.median(figure.key()).orElseThrow()),
-                        values.size() == 1 ? "one run" : spread,
-                        String.join(", ", peers),
-                        rounds.text("date"),
-                        rounds.text("commit"),
-                        rounds.text("machine") + javaOf(rounds),
-                        "`" + rounds.text("command") + "`");
-        return Optional.of(cells.stream().collect(Collectors.joining(" | ", ROW, " |")));
+                        found.map(one -> shown(one.own())).orElse("not measured"),
+                        figure.peer(),
+                        found.map(one -> shown(one.peer())).orElse(""),
+                        found.map(one -> shown(one.ratio())).orElse(""),
+                        found.map(Report::spread).orElse(""),
+                        figure.isCost() ? "lower" : "higher")
+                .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 
-    /** The major version of the JDK that ran the node; nothing for other programs. */
-    private static String javaOf(Rounds rounds) {
-        String jdk = rounds.text("jdk");
-        return jdk.isEmpty() ? "" : ", JDK " + jdk.split("\\.", 2)[0];
-    }
-
-    /** Formats a value with at least three digits, and no more decimals than that needs. */
-    private static String shown(double value) {
-        String form = value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : "%.2f";
-        return String.format(Locale.ROOT, form, value);
+    private static String spread(Comparison found) {
+        return found.ratios().size() == 1
+                ? "one round"
+                : shown(found.lowest()) + " to " + shown(found.highest());
     }
 }

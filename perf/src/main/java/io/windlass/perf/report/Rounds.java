@@ -1,81 +1,95 @@
 package io.windlass.perf.report;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
- * The {@code key=value} lines that a step printed, grouped by round.
+ * The output of a part: {@code key=value} lines, those of a round after a line {@code round=N}.
  *
- * @param outputs the rounds that count
+ * @param lines the lines as they were printed
  */
-record Rounds(List<Map<String, String>> outputs) {
-    private static final String ROUND = "round=";
-
-    /** The files {@code STEP-1.txt}, {@code STEP-2.txt} and so on of a directory. */
-    static Rounds read(Path directory, String step) throws IOException {
-        List<Map<String, String>> outputs = new ArrayList<>();
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.sorted().toList()) {
-                if (file.getFileName().toString().matches(step + "-\\d+\\.txt")) {
-                    outputs.addAll(rounds(Files.readAllLines(file)));
-                }
-            }
+record Rounds(List<String> lines) {
+    /** Reads {@code PART.txt} of a directory; a part without that file has no lines. */
+    static Rounds read(Path directory, String part) {
+        Path file = directory.resolve(part + ".txt");
+        try {
+            return new Rounds(Files.exists(file) ? Files.readAllLines(file) : List.of());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return new Rounds(outputs);
     }
 
-    /**
-     * Splits one output into rounds, each starting at a line {@code round=N}. The first of several
-     * rounds is dropped as a cold start. Lines before the first round belong to every round.
-     */
-    private static List<Map<String, String>> rounds(List<String> lines) {
-        Map<String, String> common = new HashMap<>();
-        List<Map<String, String>> rounds = new ArrayList<>();
-        Map<String, String> current = common;
-        for (String line : lines) {
-            int equals = line.indexOf('=');
-            if (line.startsWith(ROUND)) {
-                current = new HashMap<>(common);
-                rounds.add(current);
-            } else if (equals > 0) {
-                current.put(line.substring(0, equals), line.substring(equals + 1));
-            }
-        }
-        if (rounds.isEmpty()) {
-            return List.of(common);
-        }
-        return rounds.size() == 1 ? rounds : rounds.subList(1, rounds.size());
-    }
-
-    /** The values of a key, ascending; empty if it was not measured. */
-    List<Double> values(String key) {
-        return outputs.stream()
-                .flatMap(output -> Optional.ofNullable(output.get(key)).stream())
-                .map(Double::parseDouble)
-                .sorted()
+    /** All values of a key, in the order of the output. */
+    List<String> texts(String key) {
+        return lines.stream()
+                .filter(line -> line.startsWith(key + "="))
+                .map(line -> line.substring(key.length() + 1))
                 .toList();
     }
 
-    /** The median of a key; for an even number of values, the mean of the middle two. */
-    Optional<Double> median(String key) {
-        List<Double> values = values(key);
-        if (values.isEmpty()) {
+    /** Compares two keys in the rounds that have both. No round of a failed part counts. */
+    Optional<Comparison> compare(String key, String peerKey) {
+        Map<String, Double> own = numbers(key);
+        Map<String, Double> peer = numbers(peerKey);
+        List<String> rounds =
+                own.keySet().stream().filter(round -> peer.getOrDefault(round, 0.0) > 0).toList();
+        if (rounds.isEmpty() || !texts("failed").isEmpty()) {
             return Optional.empty();
         }
-        double lower = values.get((values.size() - 1) / 2);
-        double upper = values.get(values.size() / 2);
-        return Optional.of((lower + upper) / 2);
+        return Optional.of(
+                new Comparison(
+                        median(rounds.stream().map(own::get).toList()),
+                        median(rounds.stream().map(peer::get).toList()),
+                        rounds.stream()
+                                .map(one -> own.get(one) / peer.get(one))
+                                .sorted()
+                                .toList()));
     }
 
-    /** A text of the newest round, empty if there is none. */
-    String text(String key) {
-        return outputs.isEmpty() ? "" : outputs.get(outputs.size() - 1).getOrDefault(key, "");
+    /** The values of a key by round, without those that are no numbers. */
+    private Map<String, Double> numbers(String key) {
+        Map<String, Double> numbers = new HashMap<>();
+        String round = "";
+        for (String line : lines) {
+            if (line.startsWith("round=")) {
+                round = line;
+            } else if (!round.isEmpty() && line.matches(key + "=\\d+(\\.\\d+)?")) {
+                numbers.put(round, Double.valueOf(line.substring(key.length() + 1)));
+            }
+        }
+        return numbers;
+    }
+
+    /** The median; for an even number of values, the mean of the middle two. */
+    private static double median(List<Double> values) {
+        List<Double> sorted = values.stream().sorted().toList();
+        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+    }
+
+    /**
+     * A figure beside that of a peer.
+     *
+     * @param own the median of the node's values
+     * @param peer the median of the peer's values
+     * @param ratios the node's value divided by the peer's in each round, ascending
+     */
+    record Comparison(double own, double peer, List<Double> ratios) {
+        double ratio() {
+            return median(ratios);
+        }
+
+        double lowest() {
+            return ratios.get(0);
+        }
+
+        double highest() {
+            return ratios.get(ratios.size() - 1);
+        }
     }
 }

@@ -1,2 +1,2 @@
-/** Turns the outputs of measurements into the table {@code perf/results/current.md}. */
+/** Turns the outputs of {@code perf/parts} into {@code perf/results/current.md} and its chart. */
 package io.windlass.perf.report;

@@ -1,83 +1,111 @@
 package io.windlass.perf.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.stream.DoubleStream;
+import javax.xml.xpath.XPathExpressionException;
+import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.xml.sax.InputSource;
 
 class ReportTest {
-    private static final String HEAD = "# Figures\n\n| what | value |\n|---|---:|\n";
-    private static final String HTTP = "single transfers by HTTP, 64 connections, a second";
+    private static final String CONSUMED = "| messages consumed, a second | ";
 
     @TempDir private Path raw;
-    private Path table;
 
-    @BeforeEach
-    void writeTable() throws IOException {
-        table = raw.resolve("table.md");
-        Files.writeString(table, HEAD + "| by hand | 7 |\n| " + HTTP + " | 1 |\n");
-    }
-
+    /** The medians of the values are 3,000 and 1,000, but no round has the ratio 3. */
     @Test
-    void aRowHasItsValueSpreadPeersAndOrigin() throws IOException {
-        write("single-1", "transfers_per_s=70000", "date=2027-01-02", "commit=abc", "jdk=17.0.1");
+    void theRatioIsTheMedianOfTheRatiosOfEachRound() throws IOException {
         write(
-                "single-2",
-                "transfers_per_s=72000",
-                "date=2027-01-03",
-                "commit=def",
-                "machine=2 x Xeon",
-                "jdk=17.0.1",
-                "command=scripts/bench transfers");
-        write("postgres-1", "transfers_per_s=14145", "version=15.18");
+                "queue",
+                consumed(1, "1000", "500"),
+                consumed(2, "3000", "6000"),
+                consumed(3, "4000", "1000"));
+        assertRow(CONSUMED + "3,000 | Kafka | 1,000 | 2.00 | 0.500 to 4.00 | higher |");
+    }
+
+    @Test
+    void aRoundCountsOnlyWithBothNumbers() throws IOException {
+        write(
+                "queue",
+                "consume_per_s=9 kafka_consume_per_s=9",
+                consumed(1, "10", "10"),
+                consumed(2, "unknown", "10"),
+                consumed(3, "10", "0"),
+                "round=4 consume_per_s=30 round=5 consume_per_s=7 round=4 kafka_consume_per_s=10");
+        assertRow(CONSUMED + "20.0 | Kafka | 10.0 | 2.00 | 1.00 to 3.00 | higher |");
+    }
+
+    @Test
+    void aFailedPartIsNotMeasuredAndTheOthersStay() throws IOException {
+        write("queue", consumed(1, "10", "10"), "failed=1");
+        write("cluster", "round=1 three_server_cpu_s_per_million=6 one_server_cpu_s_per_million=2");
+        assertRow(CONSUMED + "not measured | Kafka |  |  |  | higher |");
+        assertRow("a million of them | 6.00 | one node | 2.00 | 3.00 | one round | lower |");
+        assertFalse(new Report(raw).chart().contains("Kafka"));
+    }
+
+    @Test
+    void theMachineStandsOnceAndPartsOfTwoCommitsNameBoth() throws IOException {
+        write("wallet", "machine=m commit=a peers=PostgreSQL peers=Redis");
+        write("places", "machine=m commit=b peers=Redis");
+        assertRow("| machine | m |");
+        assertRow("| commit | a; b |");
+        assertRow("| peers | PostgreSQL; Redis |");
+    }
+
+    @Test
+    void theChartDrawsALowerCostAsFaster() throws IOException, XPathExpressionException {
+        write("places", "machine=<A&B> round=1 quadtree_500m_us=100 redis_500m_us=400");
+        write("queue", consumed(1, "1", "2"));
+        assertEquals("faster 516 96 4.00", bar("Redis GEOSEARCH"));
+        assertEquals("slower 468 48 0.500", bar("Kafka"));
+    }
+
+    @Test
+    void aBarEndsWithTheAxis() throws IOException, XPathExpressionException {
+        write("queue", consumed(1, "1000", "1"));
+        assertEquals("faster 516 240 1,000", bar("Kafka"));
+    }
+
+    @Test
+    void valuesHaveThreeSignificantDigits() {
         assertEquals(
-                "| "
-                        + HTTP
-                        + " | 71,000 | 70,000 to 72,000 | PostgreSQL 15.18: 14,145 | 2027-01-03"
-                        + " | def | 2 x Xeon, JDK 17 | `scripts/bench transfers` |",
-                rows().get(0));
+                List.of("1,340,000", "1,000", "12.0", "1.00", "0.0285"),
+                DoubleStream.of(1_335_001, 999.6, 12, 0.9996, 0.02849)
+                        .mapToObj(Report::shown)
+                        .toList());
     }
 
-    @Test
-    void rowsThatWereNotMeasuredStay() throws IOException {
-        assertEquals(List.of("| " + HTTP + " | 1 |", "| by hand | 7 |"), rows());
-        write("binary8192-1", "transfers_per_s=1000000");
-        List<String> rows = rows();
-        assertEquals(3, rows.size());
-        assertTrue(rows.get(0).contains(" | 1,000,000 | one run | "), rows.get(0));
-        assertTrue(Files.readString(table).startsWith(HEAD));
+    private static String consumed(int round, String own, String kafka) {
+        return "round=" + round + " consume_per_s=" + own + " kafka_consume_per_s=" + kafka;
     }
 
-    @Test
-    void theFirstOfSeveralRoundsOfAnOutputIsThatOfAColdProgram() throws IOException {
-        write("leaderboard-1", "version=7", "round=1", "a=1", "round=2", "a=5", "round=3", "a=8");
-        Rounds rounds = Rounds.read(raw, "leaderboard");
-        assertEquals(List.of(5.0, 8.0), rounds.values("a"));
-        assertEquals(Optional.of(6.5), rounds.median("a"));
-        assertEquals("7", rounds.text("version"));
+    private void write(String part, String... lines) throws IOException {
+        Files.writeString(raw.resolve(part + ".txt"), String.join(" ", lines).replace(' ', '\n'));
     }
 
-    @Test
-    void anotherJdkHasRoundsOfItsOwn() throws IOException {
-        write("binary8192-1", "a=1");
-        write("binary8192-25-1", "a=2");
-        assertEquals(List.of(1.0), Rounds.read(raw, "binary8192").values("a"));
-        assertEquals(List.of(2.0), Rounds.read(raw, "binary8192-25").values("a"));
+    private void assertRow(String row) {
+        String page = new Report(raw).page();
+        assertTrue(page.contains(row + "\n"), page);
     }
 
-    private List<String> rows() throws IOException {
-        Report.main(new String[] {raw.toString(), table.toString()});
-        return Files.readAllLines(table).subList(4, Files.readAllLines(table).size());
-    }
-
-    private void write(String name, String... lines) throws IOException {
-        Files.write(raw.resolve(name + ".txt"), List.of(lines));
+    /** The class, left edge, width and number of a peer's bar. */
+    private String bar(String peer) throws XPathExpressionException {
+        String path =
+                "concat(G/rect/@class, ' ', G/rect/@x, ' ', G/rect/@width, ' ', G/text[3])"
+                        .replace("G/", "//g[text='" + peer + "']/");
+        String svg = new Report(raw).chart().replaceFirst(" xmlns=\"[^\"]*\"", "");
+        return XPathFactory.newInstance()
+                .newXPath()
+                .evaluate(path, new InputSource(new StringReader(svg)));
     }
 }

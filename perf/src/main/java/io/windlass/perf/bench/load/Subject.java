@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
  * The node under test: one that the benchmark starts, or an existing one that it leaves running.
@@ -24,41 +25,51 @@ public final class Subject implements AutoCloseable {
     private final Optional<OwnProcess> own;
     private final String host;
     private final int port;
+    private final List<Integer> ports;
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    private Subject(Scratch scratch, Optional<OwnProcess> own, String host, int port) {
+    private Subject(Scratch scratch, Optional<OwnProcess> own, String addresses) {
         this.scratch = scratch;
         this.own = own;
-        this.host = host;
-        this.port = port;
+        this.host = addresses.replaceFirst(":\\d+(,.*)?$", "");
+        this.ports =
+                Stream.of(addresses.split(",", -1))
+                        .map(one -> Integer.valueOf(one.substring(one.lastIndexOf(':') + 1)))
+                        .toList();
+        this.port = ports.get(0);
     }
 
-    /** The node at {@code host:port}, or a new one if the text is empty. */
+    /**
+     * The node at {@code host:port}, or a new one if the text is empty. Further nodes after commas
+     * get no requests, and count in {@link #cpuSeconds}.
+     */
     public static Subject at(String target, String... settings) {
         if (target.isEmpty()) {
-            return own(directory -> List.of(), settings);
+            return own(directory -> OwnProcess.node(directory, List.of(), settings));
         }
-        int colon = target.lastIndexOf(':');
-        if (colon < 1) {
+        if (!target.matches("[^,]+:\\d{1,5}(,[^,]+:\\d{1,5})*")) {
             throw new BenchException("--target is " + target + ", it has to be host:port");
         }
-        String host = target.substring(0, colon);
-        int port = Integer.parseInt(target.substring(colon + 1));
-        return new Subject(Scratch.make(), Optional.empty(), host, port);
+        return new Subject(Scratch.make(), Optional.empty(), target);
     }
 
     /** Starts a node that logs its safepoints in {@link #directory}. */
     public static Subject ofPauses() {
-        return own(SafepointLog::options);
+        return own(directory -> OwnProcess.node(directory, SafepointLog.options(directory)));
     }
 
-    private static Subject own(Function<Path, List<String>> options, String... settings) {
+    /** Starts an {@link EmptyServer} in place of a node. */
+    public static Subject ofEmptyServer() {
+        String main = EmptyServer.class.getName();
+        return own(path -> OwnProcess.start(path.resolve("empty.log"), List.of(), main, List.of()));
+    }
+
+    private static Subject own(Function<Path, OwnProcess> start) {
         Scratch scratch = Scratch.make();
         try {
-            List<String> ofMachine = options.apply(scratch.path());
-            OwnProcess node = OwnProcess.node(scratch.path(), ofMachine, settings);
-            return new Subject(scratch, Optional.of(node), "127.0.0.1", node.port());
+            OwnProcess server = start.apply(scratch.path());
+            return new Subject(scratch, Optional.of(server), "127.0.0.1:" + server.port());
         } catch (BenchException e) {
             scratch.close();
             throw e;
@@ -92,9 +103,13 @@ public final class Subject implements AutoCloseable {
         return scratch.path();
     }
 
-    /** CPU seconds the node has used; nothing if it is not on this machine. */
+    /** CPU seconds the nodes have used; nothing if one is not on this machine. */
     public Optional<Double> cpuSeconds() {
-        return process(Processes::cpuSeconds);
+        Optional<Double> sum = Optional.of(0.0);
+        for (int one : ports) {
+            sum = sum.flatMap(so -> process(one, Processes::cpuSeconds).map(more -> so + more));
+        }
+        return sum;
     }
 
     /** The memory of the node's tables, in bytes. */
@@ -109,7 +124,7 @@ public final class Subject implements AutoCloseable {
                 .number("table_bytes_max", info.getJsonObject("limits").getLong("table_bytes"))
                 .text(
                         "resident_max_bytes",
-                        process(Processes::residentMaxBytes)
+                        process(port, Processes::residentMaxBytes)
                                 .map(Object::toString)
                                 .orElse("unknown"));
     }
@@ -156,9 +171,9 @@ public final class Subject implements AutoCloseable {
         return new JsonObject(get("/v1/info"));
     }
 
-    private <T> Optional<T> process(LongFunction<T> question) {
+    private <T> Optional<T> process(int at, LongFunction<T> question) {
         OptionalLong pid =
-                own.isPresent() ? OptionalLong.of(own.get().pid()) : Processes.listeningOn(port);
+                own.isPresent() ? OptionalLong.of(own.get().pid()) : Processes.listeningOn(at);
         return pid.isPresent() ? Optional.of(question.apply(pid.getAsLong())) : Optional.empty();
     }
 

@@ -2,6 +2,7 @@ package io.windlass.perf.bench.load;
 
 import io.vertx.core.Vertx;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /** The node that a command measures. */
@@ -9,13 +10,20 @@ public final class TargetOption {
     @Option(
             names = "--target",
             paramLabel = "host:port",
-            description = "a running node; without it one is started and stopped")
+            description =
+                    "a running server; without it one is started and stopped. The"
+                            + " processor time of further nodes, after commas, counts too")
     private String target = "";
 
     /** Measures the node, prints the figures and returns the exit code. */
     public int measure(BiFunction<Vertx, Subject, Figures> measurement, String... settings) {
+        return measure(measurement, () -> Subject.at("", settings));
+    }
+
+    /** Measures the target, or without one the server that {@code own} starts. */
+    public int measure(BiFunction<Vertx, Subject, Figures> measurement, Supplier<Subject> own) {
         Vertx vertx = Generator.vertx();
-        try (Subject subject = Subject.at(target, settings)) {
+        try (Subject subject = target.isEmpty() ? own.get() : Subject.at(target)) {
             measurement.apply(vertx, subject).print(System.out);
         } finally {
             Waits.on(vertx.close());

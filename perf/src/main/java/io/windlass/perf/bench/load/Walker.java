@@ -115,6 +115,11 @@ public final class Walker {
         write(frame);
     }
 
+    /** Ends the connection. */
+    public void close() throws IOException {
+        channel.close();
+    }
+
     /** The number of messages received. */
     public long heard() {
         return heard;

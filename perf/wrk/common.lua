@@ -1,0 +1,28 @@
+-- Shared functions of the scripts of perf/wrk/run. Their one argument is the number of accounts, users or series.
+count = 1000
+local headers = { ["Content-Type"] = "application/json" }
+local key = os.getenv("WINDLASS_KEY")
+headers["Authorization"] = key and "Bearer " .. key
+
+function init(args)
+    count = tonumber(args[1]) or count
+    math.randomseed(os.time() + tonumber(tostring({}):sub(8)))
+end
+
+-- A random UUID of version 4.
+function id()
+    local function hex(digits)
+        return string.format("%0" .. digits .. "x", math.random(0, 16 ^ digits - 1))
+    end
+    return hex(4) .. hex(4) .. "-" .. hex(4) .. "-4" .. hex(3) .. "-a" .. hex(3) .. "-"
+        .. hex(6) .. hex(6)
+end
+
+function get(path)
+    return wrk.format("GET", path, headers)
+end
+
+function post(path, body, type)
+    headers["Content-Type"] = type or "application/json"
+    return wrk.format("POST", path, headers, body)
+end
