@@ -7,7 +7,7 @@ import { explore, names, nodeHistory } from './metrics/explore.js';
 import { queryAddress } from './metrics/parts.js';
 import { addJob, isDown, jobAddress, jobDetail, jobList, jobPath, targetList, targets } from './metrics/scraping.js';
 
-const COUNTED = 1000;
+const COUNTED = 100;
 
 /** @param {() => Promise<unknown>} content @param {() => unknown} [actions] */
 const tab = (content, actions) => async () => html`${sectionHeading(metrics, actions?.())}${await content()}`;
