@@ -80,7 +80,8 @@ class ShellConsoleIT {
         user.clicks("Load all samples").clicks("Load all samples").sees("The sample is loaded.");
         user.sees("Needs attention").sees("5 businesses").seesNo("Load sample");
         user.findsNoFault("overview");
-        user.searches("sample-harbour").sees("Hotels").sees("Places").findsNoFault("search");
+        user.searches("sample-harbour").sees("Hotel Harbour").sees("Business Harbour");
+        user.findsNoFault("search");
         user.searches("sample-orders").sees("ordered lunch");
         assertEquals(
                 true, user.browser().evaluate("location.pathname.startsWith('/console/queue/')"));
