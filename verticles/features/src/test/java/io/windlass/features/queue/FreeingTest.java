@@ -50,6 +50,8 @@ class FreeingTest {
                 new QueueFeature(Unpacker.NONE)
                         .commands().stream()
                                 .map(MessageType::name)
+                                // A condition frees room exactly if the command in it does.
+                                .filter(name -> !name.equals("Conditional queue"))
                                 .filter(name -> !isFreeing(name))
                                 .toList();
 

@@ -66,6 +66,16 @@ public final class Shapes {
         return value(raw -> raw instanceof Map, out -> out.text("type", "object"), example);
     }
 
+    /** An object whose members have any names and are strings. */
+    public static Result.Shape stringMap(String example) {
+        Document schema =
+                out -> {
+                    out.text("type", "object");
+                    out.object("additionalProperties", each -> each.text("type", "string"));
+                };
+        return value(raw -> raw instanceof Map, schema, example);
+    }
+
     /** A list of objects of one kind. */
     public static Result.Shape list(Result item) {
         return new Result.Many(item);

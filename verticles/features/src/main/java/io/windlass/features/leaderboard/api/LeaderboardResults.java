@@ -23,7 +23,7 @@ final class LeaderboardResults {
             Member.of("next_cursor", Shapes.text("^[0-9]+$", "10")).orNull();
     private static final Member NAME = Member.of("name", Shapes.text("Ann")).usually();
     private static final Member METADATA =
-            Member.of("metadata", Shapes.members(LeaderboardFields.METADATA.example())).usually();
+            Member.of("metadata", Shapes.stringMap(LeaderboardFields.METADATA.example())).usually();
     private static final Result ENTRY = Result.of(RANK, USER, SCORE, SUBSCORE, NAME, METADATA);
 
     static final Result LEADERBOARD =

@@ -293,10 +293,10 @@ class HoldGroupTest {
     void malformedLegsAreRefusedBeforeTheLog() {
         WalletFixture one = new WalletFixture();
         Map<Object, String> codes = new LinkedHashMap<>();
-        codes.put(Map.of("op", "reverse"), "invalid-field legs");
-        codes.put(Map.of("op", "void", "from_account", A), "invalid-field hold_id");
+        codes.put(Map.of("op", "reverse"), "invalid-field legs/1");
+        codes.put(Map.of("op", "void", "from_account", A), "invalid-field legs/1/hold_id");
         codes.put(hold("g", A, "1.00"), "invalid-field legs");
-        codes.put(hold("h", A, "1.00", "expires_in", -1L), "invalid-field expires_in");
+        codes.put(hold("h", A, "1.00", "expires_in", -1L), "invalid-field legs/1/expires_in");
         codes.put(hold("h", A, "1.001"), "amount-scale legs");
         codes.put(capture("h", A, AMOUNT, "0.0"), "amount-not-positive legs");
         codes.put(capture("h", A, TO, A), "same-account legs");
