@@ -20,6 +20,7 @@ public final class LeaderboardGlossary {
                     leaderboards: The leaderboards, by id.
                     lost_score: The user's score before the revocation.
                     metadata: Application-defined strings of the score; null clears them.
+                    reported_at: The time at which the node took the report.
                     name: The name of the user, for all seasons; null clears it.
                     next_reset_at: The time when the season ends; null for never.
                     opened_at: The time when the leaderboard was opened.

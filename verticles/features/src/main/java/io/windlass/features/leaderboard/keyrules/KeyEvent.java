@@ -47,7 +47,7 @@ public sealed interface KeyEvent extends RecordEvent<Leaderboards> {
 
     /** A key got another expiry, or none. */
     @Message(value = 0x02E1, format = 3)
-    record ExpirySet(long expiresAtMillis, SetExpiry cause) implements KeyEvent {
+    record RedisExpirySet(long expiresAtMillis, SetExpiry cause) implements KeyEvent {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             Id128 name = Leaderboards.name(cause.tenant(), cause.key());

@@ -57,7 +57,7 @@ public record SetExpiry(int tenant, String key, long millis, boolean isRelative,
             return Outcome.answered(KeyCommand.number(0));
         }
         return row.isPresent() || isPlain(state, board.orElseThrow())
-                ? Outcome.logged(new KeyEvent.ExpirySet(after, this))
+                ? Outcome.logged(new KeyEvent.RedisExpirySet(after, this))
                 : Outcome.refused(KeyRejection.LEADERBOARD_CANNOT_EXPIRE);
     }
 
