@@ -43,14 +43,15 @@ public final class Features {
         Feature<?> hotel = new HotelFeature(payments);
         Feature<?> payment = new PaymentFeature(payments);
         Feature<?> alerts = new AlertsFeature();
+        Feature<?> leaderboard = new LeaderboardFeature(sets);
         Set<String> ownEvents =
-                Stream.of(wallet, hotel, payment, alerts)
+                Stream.of(wallet, hotel, leaderboard, payment, alerts)
                         .flatMap(feature -> feature.webhookEvents().stream())
                         .collect(Collectors.toSet());
         return List.of(
                 wallet,
                 hotel,
-                new LeaderboardFeature(sets),
+                leaderboard,
                 friends,
                 new PlacesFeature(),
                 new QueueFeature(new RecordUnpacker()),

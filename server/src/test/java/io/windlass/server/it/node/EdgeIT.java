@@ -118,7 +118,7 @@ class EdgeIT {
         String meters = http.get("/metrics").expect(200).body();
         assertTrue(meters.contains("windlass_events_total"));
         assertTrue(meters.contains("windlass_loop_lag_seconds_max{loop="), meters);
-        assertTrue(http.get("/").expect(200).body().contains("<h1>Windlass</h1>"));
+        assertTrue(http.get("/").expect(200).body().contains("<title>Windlass</title>"));
     }
 
     @Test

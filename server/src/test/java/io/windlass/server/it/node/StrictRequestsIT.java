@@ -53,6 +53,7 @@ class StrictRequestsIT {
     @BeforeAll
     static void start() throws IOException {
         server = Launch.on(data).startReady();
+        server.client().post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
         document = server.client().get("/openapi.json").expect(200).json();
     }
 
