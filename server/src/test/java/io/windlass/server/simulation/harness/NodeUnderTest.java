@@ -201,7 +201,9 @@ public final class NodeUnderTest implements Service, Caller.Site {
 
     private Life life(Witness witness, PartitionPorts world, RaftSettings raft) {
         Consensus consensus = lending.consensus(new RaftConsensus(world, raft));
-        return new Life(witness, consensus, world.partitionLoop(), onFailure, scheduler.now());
+        // The faults may begin after the boot.
+        Runnable failed = () -> onFailure.run();
+        return new Life(witness, consensus, world.partitionLoop(), failed, scheduler.now());
     }
 
     private Partition partition(
