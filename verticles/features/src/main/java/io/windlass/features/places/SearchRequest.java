@@ -80,8 +80,10 @@ final class SearchRequest {
                             example = "5000",
                             min = 1,
                             max = 20_000,
+                            places = 2,
+                            rounded = true,
                             defaultValue = "5000")
-                    int radius,
+                    long radius,
             Options options,
             Paging paging,
             @Property(value = "Whether to list the visited cells.", defaultValue = "false")

@@ -194,6 +194,29 @@ class PlacesTest {
         assertEquals(List.of("a"), ids(found));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Łódź, lodz",
+        "Ærø, aero",
+        "Bœuf, boeuf",
+        "Đakovo, dak",
+        "Ħamrun, ham",
+        "Lodz, łódź"
+    })
+    void aLetterWithAStrokeOrALigatureIsFoundByItsPlainLetters(String name, String part) {
+        put("a", "1", "1", "bar", "name", name);
+
+        assertEquals(List.of("a"), ids(nearby("1", "1", "name", part)));
+    }
+
+    @Test
+    void aRadiusThatAMapHasComputedMayHaveAFraction() {
+        put("near", "48.201", "16.3", "bar");
+
+        assertEquals(List.of(), ids(nearby("48.2", "16.3", "radius", "111.10000000000002")));
+        assertEquals(List.of("near"), ids(nearby("48.2", "16.3", "radius", "111.34567890123")));
+    }
+
     @Test
     void aSearchThroughMoreHoursThanOneRoundParsesIsComplete() {
         for (int i = 0; i < 200; i++) {
