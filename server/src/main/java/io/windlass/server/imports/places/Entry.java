@@ -16,20 +16,32 @@ import java.util.stream.Stream;
 final class Entry {
     private static final Pattern LINE_BREAK = Pattern.compile("\\s*[\\r\\n]\\s*");
     private static final Pattern NESTED = Pattern.compile("[\\[{]\\s*[\"{\\]}]");
+    private static final Pattern FORMULA_GUARD = Pattern.compile("^'(?=[-+=@])");
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
     private final Map<String, List<Object>> values = new HashMap<>();
 
     Entry(JsonObject record) {
-        record.forEach(member -> add(member.getKey(), parsed(member.getValue())));
+        record.forEach(member -> add(member.getKey(), parsed(member.getKey(), member.getValue())));
     }
 
-    /** A table has lists and objects as JSON in a cell. */
-    private static Object parsed(Object value) {
+    /**
+     * A table has lists and objects as JSON in a cell. A node wraps a list in its column's name.
+     */
+    private static Object parsed(String column, Object value) {
+        if (!(value instanceof String text)) {
+            return value;
+        }
+        if (!NESTED.matcher(text).lookingAt()) {
+            return FORMULA_GUARD.matcher(text).replaceFirst("");
+        }
         try {
-            return value instanceof String text && NESTED.matcher(text).lookingAt()
-                    ? Json.decodeValue(text)
-                    : value;
+            Object nested = Json.decodeValue(text);
+            return nested instanceof JsonObject wrapper
+                            && wrapper.size() == 1
+                            && wrapper.getValue(column) instanceof JsonArray list
+                    ? list
+                    : nested;
         } catch (DecodeException noJson) {
             return value;
         }

@@ -227,6 +227,24 @@ class BusinessFileTest {
         assertTrue(items("id,name,lat,lon\na1,,1,2\n").get(0).isRead(), "the node refuses it");
     }
 
+    @Test
+    void theTableOfANodeKeepsItsCategoriesAndLosesTheGuardsAgainstFormulas() throws IOException {
+        String table =
+                """
+                business_id,name,category,latitude,longitude,categories
+                a,'@Home,cafe,1,2,"{""categories"":[""cafe"",""bar""]}"
+                b,'t Hoekje,cafe,1,2,
+                """;
+
+        List<Item> items = items(table);
+
+        assertEquals(
+                "[\"cafe\",\"bar\"]",
+                String.valueOf(items.get(0).business().getValue("categories")));
+        assertEquals("@Home", items.get(0).business().getString("name"));
+        assertEquals("'t Hoekje", items.get(1).business().getString("name"));
+    }
+
     private List<Item> items(String text) throws IOException {
         List<Item> items = new ArrayList<>();
         BusinessFile.read(
