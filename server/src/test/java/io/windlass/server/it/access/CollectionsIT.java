@@ -175,7 +175,13 @@ class CollectionsIT {
         Client http = tenant();
         boolean isAction = method.equals("POST") && !path.endsWith("}");
         String edited = isAction ? path.substring(0, path.lastIndexOf('/')) : path;
-        Got made = succeeds(send(http, "PUT", edited, target(edited), ""));
+        boolean isNew = method.equals("PUT") && http.get(target(edited)).status() == 404;
+        String first = body(edited, "put", "first");
+        Got made =
+                succeeds(
+                        isNew
+                                ? http.send("PUT", target(edited), first, "If-None-Match", "*")
+                                : send(http, "PUT", edited, target(edited), ""));
 
         Got before = http.get(target(edited)).expect(200);
         String tag = before.header("ETag");
@@ -184,6 +190,11 @@ class CollectionsIT {
 
         Got refused = send(http, method, path, target(path), STALE);
         assertEquals("precondition-failed", refused.at("/code"), write + " " + refused.body());
+        String second = body(path, method.toLowerCase(Locale.ROOT), "second");
+        for (String none : List.of("*", STALE + ", W/" + tag)) {
+            Got exists = http.send(method, target(path), second, "If-None-Match", none);
+            assertEquals(412, exists.status(), write + " " + none);
+        }
         assertEquals(before.body(), http.get(target(edited)).body(), write);
 
         assertNotEquals("", tag, write);

@@ -53,7 +53,7 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
     private record HasTag(UserId user, String tags) implements RowLookup<Friends, Boolean> {
         @Override
         public Boolean read(Friends committed, Moment now) {
-            return committed.user(user).filter(one -> Preconditions.hold(tags, one)).isPresent();
+            return Preconditions.hold(tags, committed.user(user).map(Preconditions::tag));
         }
     }
 

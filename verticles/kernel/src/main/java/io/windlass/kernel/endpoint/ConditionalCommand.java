@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * An edit with the tags of {@code If-Match}: tags text | type u16 | edit. It logs the events of the
- * edit alone.
+ * An edit with a {@link Preconditions#condition}: tags text | type u16 | edit. It logs the events
+ * of the edit alone.
  */
 record ConditionalCommand<S>(int type, String tags, Edit<S> edit) implements Command<S> {
     static <S> ConditionalCommand<S> read(
@@ -40,10 +40,7 @@ record ConditionalCommand<S>(int type, String tags, Edit<S> edit) implements Com
         boolean isRefused =
                 outcome instanceof Outcome.Answered<S> answered
                         && !(answered.answer() instanceof Answer.Accepted);
-        return isRefused
-                        || edit.edited(state)
-                                .filter(now -> Preconditions.hold(tags, now))
-                                .isPresent()
+        return isRefused || Preconditions.hold(tags, edit.edited(state).map(Preconditions::tag))
                 ? outcome
                 : Outcome.refused(Preconditions.Refusal.PRECONDITION_FAILED);
     }

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * @param number the message number of its conditional commands
  */
 public record Preconditions(String feature, int number) {
-    /** The field that the header {@code If-Match} fills. */
+    /** The field that carries the {@link #condition} of a request. */
     public static final Field<String> IF_MATCH =
             Field.optionalQuery(
                     "if_match",
@@ -40,6 +40,7 @@ public record Preconditions(String feature, int number) {
                     "*");
 
     private static final int FORMAT = 3;
+    private static final String NOT = "!";
 
     /** The refusal of a write whose precondition is false. */
     public enum Refusal implements Rejection {
@@ -106,9 +107,31 @@ public record Preconditions(String feature, int number) {
                 : List.of();
     }
 
-    /** Whether {@code tags} name the tag of a document. */
+    /**
+     * Joins the values of {@code If-Match} and {@code If-None-Match} into one list of tags. Each
+     * tag of the latter begins with {@code !}, and is compared weakly.
+     */
+    public static String condition(List<String> ifMatch, List<String> ifNoneMatch) {
+        Stream<String> unwanted =
+                ifNoneMatch.stream()
+                        .flatMap(tags -> Stream.of(tags.split(",", -1)))
+                        .map(tag -> NOT + tag.strip().replaceFirst("^W/", ""));
+        return String.join(",", Stream.concat(ifMatch.stream(), unwanted).toList());
+    }
+
+    /** Whether a {@link #condition} holds for a document. */
     public static boolean hold(String tags, Document document) {
-        return names(tags, tag(document));
+        return hold(tags, Optional.of(tag(document)));
+    }
+
+    /** Whether a {@link #condition} holds for the tag of a document; empty if there is none. */
+    public static boolean hold(String tags, Optional<String> tag) {
+        List<String> all = Stream.of(tags.split(",", -1)).map(String::strip).toList();
+        boolean isWanted =
+                all.stream().allMatch(one -> one.startsWith(NOT))
+                        || tag.filter(now -> names(tags, now)).isPresent();
+        return isWanted
+                && tag.filter(now -> all.contains(NOT + now) || all.contains(NOT + "*")).isEmpty();
     }
 
     /** The fields of an endpoint whose plan or command obeys {@link #IF_MATCH} by itself. */

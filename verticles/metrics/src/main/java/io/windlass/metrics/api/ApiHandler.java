@@ -7,6 +7,7 @@ import io.windlass.edge.access.Caller;
 import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.BodyLimit;
 import io.windlass.edge.http.handler.DescribedHandler;
+import io.windlass.edge.http.handler.EntityTags;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.Responder;
@@ -115,7 +116,7 @@ public record ApiHandler(
         String form = isForm ? new String(bytes, StandardCharsets.UTF_8) : "";
         String query = request.query() == null ? "" : request.query();
         String encoding = request.getHeader(HttpHeaders.CONTENT_ENCODING);
-        String tags = String.join(",", request.headers().getAll(HttpHeaders.IF_MATCH));
+        String tags = EntityTags.condition(request).orElse("");
         shared.workers()
                 .run(
                         () -> {

@@ -32,7 +32,8 @@ record EditedDocument(Entries entries, ApiHandler.Call read, ApiHandler.Call wri
             if (now.status() != OK && now.status() != NOT_FOUND) {
                 return now;
             }
-            if (now.status() == NOT_FOUND || !Preconditions.names(tags, now.tag())) {
+            Optional<String> tag = now.status() == OK ? Optional.of(now.tag()) : Optional.empty();
+            if (!Preconditions.hold(tags, tag)) {
                 return ApiAnswer.problem(
                         Problem.of(Answer.rejected(Preconditions.Refusal.PRECONDITION_FAILED)));
             }

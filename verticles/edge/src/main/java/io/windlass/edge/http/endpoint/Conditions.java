@@ -10,6 +10,7 @@ import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.partition.Reply;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** Handles the entity tags of one request to an endpoint. Used on the connection's event loop. */
 record Conditions(HttpServerRequest request, ReplySender sender) {
@@ -39,18 +40,17 @@ record Conditions(HttpServerRequest request, ReplySender sender) {
         }
     }
 
-    /** The query, with the {@code If-Match} of a write as a parameter: it is obeyed or refused. */
+    /** The query, with the precondition of a write as a parameter: it is obeyed or refused. */
     String parameters() {
         String query = request.query() == null ? "" : request.query();
-        if (!request.headers().contains(HttpHeaders.IF_MATCH)
-                || sender.handler().call().endpoint().method() == Endpoint.Method.GET) {
+        Optional<String> tags = EntityTags.condition(request);
+        if (tags.isEmpty() || sender.handler().call().endpoint().method() == Endpoint.Method.GET) {
             return query;
         }
-        String tags = String.join(",", request.headers().getAll(HttpHeaders.IF_MATCH));
         return query
                 + "&"
                 + Preconditions.IF_MATCH.name()
                 + "="
-                + URLEncoder.encode(tags, StandardCharsets.UTF_8);
+                + URLEncoder.encode(tags.get(), StandardCharsets.UTF_8);
     }
 }

@@ -1,9 +1,11 @@
 package io.windlass.edge.http.handler;
 
+import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.kernel.endpoint.Preconditions;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Evaluates {@code If-Match} and {@code If-None-Match} (RFC 9110, 8.8.3 and 13.1). */
@@ -24,6 +26,17 @@ public final class EntityTags {
         }
         List<String> known = request.headers().getAll(HttpHeaders.IF_NONE_MATCH);
         return isNamed(known, tag, true) ? NOT_MODIFIED : OK;
+    }
+
+    /** The precondition of a write, for {@link Preconditions#hold}; empty if it has none. */
+    public static Optional<String> condition(HttpServerRequest request) {
+        MultiMap headers = request.headers();
+        return headers.contains(HttpHeaders.IF_MATCH) || headers.contains(HttpHeaders.IF_NONE_MATCH)
+                ? Optional.of(
+                        Preconditions.condition(
+                                headers.getAll(HttpHeaders.IF_MATCH),
+                                headers.getAll(HttpHeaders.IF_NONE_MATCH)))
+                : Optional.empty();
     }
 
     private static boolean isNamed(List<String> headers, String tag, boolean isWeakEnough) {

@@ -93,6 +93,8 @@ record Operation(
         if (endpoint.fields().contains(Preconditions.IF_MATCH)) {
             String tags = "Alternative to if_match: the ETag that the document must still have.";
             header(operation, "If-Match", tags).put("type", "string");
+            String none = "With *, the write happens only if the document does not exist.";
+            header(operation, "If-None-Match", none).put("type", "string");
         }
         if (Freshness.fields(endpoint).contains(Freshness.SEEN)) {
             String seen =
