@@ -93,8 +93,10 @@ class LeaderboardBackendIT {
         client.delete(path("here") + "/users/gone").expect(200);
         client.delete(path("far") + "/users/gone").expect(200);
         for (int player = 1; player <= PLAYERS; player++) {
-            report(client, "{\"user\":\"u%d\",\"score\":%d}".formatted(player, player % 7));
+            report(client, "{\"user\":\"u%d\",\"score\":%d}".formatted(player, player % 7 * 2));
         }
+        // The questions ask for the neighbours of u8, who therefore ties with nobody.
+        report(client, "{\"user\":\"u8\",\"score\":3}");
         Await.untilAsserted(() -> compare(client));
     }
 
