@@ -24,15 +24,19 @@ class RedisMirrorIT {
     @Test
     void theSortedSetsOfRedisFollow() throws Exception {
         int port = Launch.freePort();
+        int ownPort = Launch.freePort();
         Launch launch =
-                Launch.on(directory.resolve("node")).with("redis.server=redis://127.0.0.1:" + port);
+                Launch.on(directory.resolve("node"))
+                        .with("redis.server=redis://127.0.0.1:" + port)
+                        .with("resp.port=" + ownPort);
         try (RunningServer node = launch.startReady()) {
             Client client = node.client();
             client.post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
             // given scores from before Redis was there
             play(client, 30);
             Process server = Redis.server(directory.resolve("redis"), port);
-            try (Redis redis = new Redis(port)) {
+            try (Redis redis = new Redis(port);
+                    Redis windlass = new Redis(ownPort)) {
                 awaitSame(client, redis);
                 // when members get more, less, and none at all
                 play(client, 40);
@@ -43,10 +47,23 @@ class RedisMirrorIT {
                 since = "{\"from\":\"" + first.at("/position") + "\",\"reason\":\"a bot\"}";
                 client.post(BOARD + "/users/u99/revoke", since).expect(200).has("/score", "null");
                 awaitSame(client, redis);
+                storeRenameAndExpire(client, windlass, redis);
             } finally {
                 server.destroyForcibly().waitFor();
             }
         }
+    }
+
+    private static void storeRenameAndExpire(Client client, Redis windlass, Redis redis)
+            throws IOException {
+        windlass.send(
+                List.of("ZADD few 2 u1 3 new", "ZUNIONSTORE next 2 few few", "HSET names a b"));
+        assertEquals("+OK", windlass.send("RENAME next chess"));
+        client.get(BOARD).has("/total", "2");
+        awaitSame(client, redis);
+        assertEquals(":1", windlass.send("PEXPIRE few 1"));
+        String gone = "EXISTS leaderboard:few:1 leaderboard:next:1 leaderboard:names:1";
+        Await.untilAsserted(() -> assertEquals(":0", redis.send(gone)));
     }
 
     private static void awaitSame(Client client, Redis redis) throws IOException {

@@ -147,9 +147,11 @@ class SortedSetIT {
             }
             assertEquals("_", windlass.send("ZSCORE none u1"));
             node.client().get("/v1/leaderboards/w").has("/total", "3");
-            assertEquals(
-                    "-CROSSSLOT Keys in request don't hash to the same slot",
-                    windlass.send("RENAME " + Slots.idIn(0, 0, 3) + " " + Slots.idIn(0, 1, 3)));
+            String here = Slots.idIn(0, 0, 3);
+            String there = Slots.idIn(0, 1, 3);
+            windlass.send(List.of("DEL " + here + " " + there, "ZADD " + here + " 1 a"));
+            assertEquals("+OK", windlass.send("RENAME " + here + " " + there));
+            assertEquals(":1", windlass.send("ZCARD " + there));
             // an idle partition deletes a key on time
             windlass.send("PEXPIRE w 50");
             Await.until(() -> windlass.send("EXISTS w").equals(":0"));
@@ -208,8 +210,8 @@ class SortedSetIT {
                     "1) 1) \"u1\"\n   2) (double) 120\n",
                     shell.run(cli + "-3 --no-raw zrange chess 0 0 rev withscores").output());
             assertEquals(
-                    "(error) ERR unknown command 'get': COMMAND LIST has those of sorted sets that"
-                            + " are here\n",
+                    "(error) ERR unknown command 'get': COMMAND LIST shows the supported"
+                            + " commands\n",
                     shell.run(cli + "--no-raw get x").output().strip() + "\n");
             String benchmark =
                     "redis-benchmark -p "

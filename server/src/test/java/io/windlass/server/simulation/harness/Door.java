@@ -158,6 +158,8 @@ final class Door<S> {
                                                             submit.then().apply(reply.answer()),
                                                             last,
                                                             onReply)));
+        } else if (step instanceof Plan.Reserve<S> reserve) {
+            run(reserve.then().get(), last, onReply);
         } else if (step instanceof Plan.Ask<S> ask) {
             ask(
                     new TreeMap<>(ask.questions()),

@@ -1,6 +1,7 @@
 package io.windlass.edge.resp;
 
 import io.windlass.edge.access.Caller;
+import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Principal;
@@ -55,19 +56,27 @@ record RespDesk<S>(
     /** The error for a request to one of these commands that {@code caller} has no right to. */
     Optional<String> refusal(Caller caller, RespRequest request) {
         RespCommand<S> command = commands.get(request.name());
-        Principal principal = caller.principal();
-        if (principal.may(system, command.access(), "")) {
-            return Optional.empty();
+        if (!caller.principal().may(system, command.access(), "")) {
+            Optional<String> refusal =
+                    refusal(caller, command.access(), command.keys(request.arguments()));
+            if (refusal.isPresent()) {
+                return refusal;
+            }
         }
-        List<String> keys = command.keys(request.arguments());
-        if (principal.may(system, command.access(), keys)) {
+        List<String> sources = command.sources(request.arguments());
+        return sources.isEmpty() ? Optional.empty() : refusal(caller, Scope.READ, sources);
+    }
+
+    private Optional<String> refusal(Caller caller, Scope action, List<String> keys) {
+        Principal principal = caller.principal();
+        if (principal.may(system, action, keys)) {
             return Optional.empty();
         }
         return Optional.of(
                 caller.lacksKey()
                         ? RespErrors.NO_KEY
                         : "NOPERM "
-                                + Permission.lacks(principal, system, command.access(), keys)
+                                + Permission.lacks(principal, system, action, keys)
                                         .replaceAll("[^ -~]", "?"));
     }
 

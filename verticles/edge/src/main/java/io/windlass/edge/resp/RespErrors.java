@@ -16,9 +16,7 @@ final class RespErrors {
 
     /** The error for an unknown command, quoted as the client sent it. */
     static String unknown(String command) {
-        return "ERR unknown command '"
-                + command
-                + "': COMMAND LIST has those of sorted sets that are here";
+        return "ERR unknown command '" + command + "': COMMAND LIST shows the supported commands";
     }
 
     /** The error of a command, named in lower case, that has too few or too many arguments. */

@@ -57,14 +57,17 @@ final class NotesFeature implements Feature<Void> {
 
     @Override
     public List<RespCommand<Void>> respCommands() {
-        return List.of(command("NOTE", Endpoint.Scope.SCORE), command("LOOK", Endpoint.Scope.READ));
+        return List.of(
+                command("NOTE", Endpoint.Scope.SCORE, "word"),
+                command("LOOK", Endpoint.Scope.READ, "word"),
+                command("MOVE", Endpoint.Scope.SCORE, "key newkey"));
     }
 
-    private static RespCommand<Void> command(String name, Endpoint.Scope access) {
+    private static RespCommand<Void> command(String name, Endpoint.Scope access, String usage) {
         return new RespCommand<>(
                 name,
                 access,
-                "word",
+                usage,
                 List.of("a"),
                 (tenant, words) ->
                         words.size() == 1

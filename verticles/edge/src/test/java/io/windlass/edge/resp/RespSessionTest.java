@@ -54,6 +54,18 @@ class RespSessionTest implements RespSession.Line {
     }
 
     @Test
+    void aKeyCannotCopyWhatItCannotRead() {
+        KeySecret key = KeySecret.draw(new Random(1));
+        RespSession session =
+                session(
+                        new Callers(
+                                List.of(key.key("0", "score").orElseThrow()),
+                                () -> Quota.UNLIMITED));
+        say(session, "AUTH " + key.text(), "MOVE a b");
+        assertEquals("+OK -NOPERM the key does not have the scope read ", said());
+    }
+
+    @Test
     void whoAsksTooOftenIsTold() {
         RespSession session = session(new Callers(List.of(), () -> new TokenBucket(1, 2, () -> 0)));
         say(session, "LOOK a", "LOOK b", "PING", "LOOK c");
@@ -81,7 +93,7 @@ class RespSessionTest implements RespSession.Line {
         assertEquals("$-1 +OK $4 game ", said());
         say(session, "COMMAND COUNT", "COMMAND INFO look", "CONFIG GET append*");
         assertEquals(
-                ":2 *1 *6 $4 look :2 *1 +readonly :0 :0 :0"
+                ":3 *1 *6 $4 look :2 *1 +readonly :0 :0 :0"
                         + " *4 $11 appendfsync $6 always $10 appendonly $3 yes ",
                 said());
         say(session, "INFO persistence", "SELECT 1");

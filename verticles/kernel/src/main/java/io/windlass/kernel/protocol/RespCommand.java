@@ -90,6 +90,19 @@ public record RespCommand<S>(
                 .toList();
     }
 
+    /**
+     * The keys whose contents the command copies to another key; the caller must be able to read
+     * them.
+     */
+    public List<String> sources(List<String> arguments) {
+        if (usage.startsWith("destination")) {
+            return keys(arguments).stream().skip(1).toList();
+        }
+        return usage.startsWith("key newkey")
+                ? keys(arguments).stream().limit(1).toList()
+                : List.of();
+    }
+
     /** If {@code numkeys} is not plain digits, every argument behind it counts as a key. */
     private Stream<String> keyWords(List<String> arguments) {
         if (usage.startsWith("destination numkeys") && arguments.size() > 1) {

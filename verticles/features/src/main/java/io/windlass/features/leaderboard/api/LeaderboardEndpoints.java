@@ -179,7 +179,7 @@ public final class LeaderboardEndpoints {
             return Read.bad(
                     FieldType.INVALID_FIELD,
                     LeaderboardFields.SCORE.name(),
-                    "send either score or delta, not both");
+                    "send exactly one of score and delta");
         }
         String leaderboard = request.get(LeaderboardFields.ID);
         Player player =

@@ -24,6 +24,7 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
         permits ChangeHash,
                 SetExpiry,
                 ReplaceMembers,
+                ReleaseMembers,
                 KeyCommand.ReadExpiry,
                 KeyCommand.DeleteKey,
                 KeyCommand.RenameHash,

@@ -32,7 +32,7 @@ public record ReplaceMembers(
     /** The limit of each list. With the longest names, the events take under half a mebibyte. */
     public static final int MEMBERS_MAX = 500;
 
-    private static final int MEMBER_BYTES = 320;
+    static final int MEMBER_BYTES = 320;
 
     /** A member with its score. */
     public record Member(String name, long score) {
@@ -50,6 +50,13 @@ public record ReplaceMembers(
     @Override
     public int bytes() {
         return KeyCommand.super.bytes() + (removed.size() + added.size()) * MEMBER_BYTES;
+    }
+
+    /** A move to an existing leaderboard frees as many members as it adds. */
+    @Override
+    public boolean isFreeing(Leaderboards decided, boolean hasReserve) {
+        return added.isEmpty()
+                || (source.isPresent() && decided.find(Leaderboards.name(tenant, key)).isPresent());
     }
 
     @Override

@@ -92,7 +92,8 @@ record KeySteps(int tenant, String key) {
                 () -> write(all, from + ReplaceMembers.MEMBERS_MAX, then));
     }
 
-    private static <T> List<T> part(List<T> all, int from) {
+    /** The elements of one step, beginning at {@code from}. */
+    static <T> List<T> part(List<T> all, int from) {
         int end = Math.min(all.size(), from + ReplaceMembers.MEMBERS_MAX);
         return List.copyOf(all.subList(Math.min(from, end), end));
     }

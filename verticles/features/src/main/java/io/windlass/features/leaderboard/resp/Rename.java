@@ -2,28 +2,40 @@ package io.windlass.features.leaderboard.resp;
 
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
+import io.windlass.features.leaderboard.keyrules.ReleaseMembers;
+import io.windlass.features.leaderboard.keyrules.ReplaceMembers;
 import io.windlass.features.leaderboard.keyrules.SetExpiry;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Serves {@code RENAME} and {@code RENAMENX}. A hash changes its name. The rows of members depend
- * on the name, so those of a sorted set move, each with the score that it has at that moment.
+ * on the name, so a sorted set is copied. Its source loses no member before the destination has
+ * them all: a plan that ends early leaves one key complete.
  */
 record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Leaderboards> {
+    /** Replaces errors that invite a retry, which would keep only the rest of the source. */
+    private static final Answer UNFINISHED =
+            RedisArguments.refusal(
+                    "the destination has all members, but the source may still have some:"
+                            + " delete the source, and do not rename it again");
+
     @Override
     public Step<Leaderboards> begin(int partitions) {
-        if (Route.of(from.tenant(), from.key(), to.key()).partition(partitions).isEmpty()) {
-            return new Done<>(Answer.rejected(KeyRejection.CROSS_SLOT));
-        }
+        boolean isLocal =
+                Route.of(from.tenant(), from.key(), to.key()).partition(partitions).isPresent();
         return KeyState.read(
                 from.tenant(),
                 from.key(),
-                source -> KeyState.read(to.tenant(), to.key(), target -> rename(source, target)));
+                source ->
+                        KeyState.read(
+                                to.tenant(), to.key(), target -> rename(source, target, isLocal)));
     }
 
     private static Step<Leaderboards> withMembers(
@@ -31,7 +43,7 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
         return KeyState.read(key.tenant(), key.key(), KeyState.MEMBERS_MAX, then);
     }
 
-    private Step<Leaderboards> rename(KeyState source, KeyState target) {
+    private Step<Leaderboards> rename(KeyState source, KeyState target, boolean isLocal) {
         if (!source.exists()) {
             return new Done<>(Answer.rejected(KeyRejection.NO_SUCH_KEY));
         }
@@ -40,6 +52,9 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
         }
         if (from.equals(to)) {
             return done();
+        }
+        if (source.isHash() && !isLocal) {
+            return new Done<>(Answer.rejected(KeyRejection.CROSS_SLOT));
         }
         if (source.isHash()) {
             KeyCommand rename =
@@ -56,18 +71,43 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
         return KeyState.reserve(
                 source.size(),
                 target,
-                () -> withMembers(from, all -> withMembers(to, old -> move(all, old))));
+                () -> withMembers(from, all -> withMembers(to, old -> move(all, old, isLocal))));
     }
 
     /** The source may have gone since it was measured. */
-    private Step<Leaderboards> move(KeyState source, KeyState target) {
-        return source.members().isEmpty()
-                ? new Done<>(Answer.rejected(KeyRejection.NO_SUCH_KEY))
-                : to.replace(
-                        target,
-                        source.members(),
-                        Optional.of(from.key()),
-                        () -> moveExpiry(source));
+    private Step<Leaderboards> move(KeyState source, KeyState target, boolean isLocal) {
+        if (source.members().isEmpty()) {
+            return new Done<>(Answer.rejected(KeyRejection.NO_SUCH_KEY));
+        }
+        boolean isOneStep =
+                isLocal && Math.max(source.size(), target.size()) <= ReplaceMembers.MEMBERS_MAX;
+        return to.replace(
+                target,
+                source.members(),
+                isOneStep ? Optional.of(from.key()) : Optional.empty(),
+                () ->
+                        Plan.after(
+                                isOneStep ? moveExpiry(source) : release(source, 0, isLocal),
+                                answer ->
+                                        new Done<>(
+                                                answer instanceof Answer.Accepted
+                                                        ? answer
+                                                        : UNFINISHED)));
+    }
+
+    /** Empties the source. Within a partition, each member takes its newest score along. */
+    private Step<Leaderboards> release(KeyState source, int first, boolean isLocal) {
+        List<ReplaceMembers.Member> part = KeySteps.part(source.members(), first);
+        if (part.isEmpty()) {
+            return moveExpiry(source);
+        }
+        Supplier<Step<Leaderboards>> rest = () -> release(source, first + part.size(), isLocal);
+        return isLocal
+                ? to.execute(
+                        new ReplaceMembers(
+                                to.tenant(), to.key(), List.of(), part, Optional.of(from.key())),
+                        rest)
+                : from.execute(new ReleaseMembers(from.tenant(), from.key(), part), rest);
     }
 
     private Step<Leaderboards> moveExpiry(KeyState source) {
