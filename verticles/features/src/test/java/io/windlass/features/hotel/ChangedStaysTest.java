@@ -4,6 +4,7 @@ import static io.windlass.features.hotel.House.has;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.hotel.api.DeskWatcher;
+import io.windlass.features.hotel.rules.NoteTidings;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.Hotel;
 import io.windlass.kernel.effect.JsonText;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes of dates, rooms and guest, and the money that follows them. */
 class ChangedStaysTest {
@@ -250,6 +253,27 @@ class ChangedStaysTest {
         has(house.hotel("GET /v1/reservations/stuck"), "'reservations':[]");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCancellationIsAnnouncedWhenItsRefundByCardIsKnown(boolean isChanged) {
+        payByCard();
+        if (isChanged) {
+            house.change(id, "rooms", 2L, "return_url", URL);
+            house.card(id + "-c1", "pays");
+        }
+        int before = announcements();
+
+        house.only(House.ACTION + "cancel", "reservation_id", id);
+
+        assertEquals(before, announcements());
+        house.carry();
+        assertEquals(before + 1, announcements());
+    }
+
+    private int announcements() {
+        return NoteTidings.effects(house.committed(), Long.MAX_VALUE - 1).size();
+    }
+
     @Test
     void aDisputedDifferenceBlocksRefunds() {
         house.pay(id, "alice");
@@ -258,6 +282,7 @@ class ChangedStaysTest {
 
         house.simulate(id + "-c1", "dispute_opens");
 
+        has(house.show(id), "'charge_status':'DISPUTED'");
         has(house.change(id, "rooms", 1L), "charge-disputed");
         has(house.cancel(id), "charge-disputed");
         house.simulate(id + "-c1", "dispute_won");

@@ -18,6 +18,7 @@ public record NoteTidings(long sequence, int attempt, boolean isDone) implements
     /** The deliveries that are due. */
     public static List<Effect<Hotels>> effects(Hotels committed, long nowNanos) {
         return committed.tidings.due(nowNanos, AT_ONCE).stream()
+                .filter(one -> !one.awaitsRefund(committed))
                 .map(one -> effect(one, committed))
                 .toList();
     }

@@ -72,7 +72,7 @@ public record Booking(
                 isInParts
                         ? Optional.of(folio.refunded().status()).filter(any -> refund > 0)
                         : aftermath.refundOf(one),
-                Optional.of(aftermath.charge())
+                Optional.of(state.chargeStatus(one.id()))
                         .filter(charge -> charge != Aftermath.ChargeStatus.PAID),
                 Tax.lines(folio.taxes(), one.nights(), one.stay().rooms(), money),
                 isInParts

@@ -163,8 +163,17 @@ public final class Hotels implements ChannelState, ArchiveState {
 
     /** Whether the guest's bank holds a payment of a reservation. */
     public boolean isDisputed(Reservation.Id id) {
-        return aftermath(id).charge() == Aftermath.ChargeStatus.DISPUTED
-                || folio(id).has(Movement.State.DISPUTED);
+        return chargeStatus(id) == Aftermath.ChargeStatus.DISPUTED;
+    }
+
+    /** The state of a reservation's charges by card; an open dispute goes before a chargeback. */
+    Aftermath.ChargeStatus chargeStatus(Reservation.Id id) {
+        Aftermath.ChargeStatus first = aftermath(id).charge();
+        Folio folio = folio(id);
+        if (first == Aftermath.ChargeStatus.DISPUTED || folio.has(Movement.State.DISPUTED)) {
+            return Aftermath.ChargeStatus.DISPUTED;
+        }
+        return folio.has(Movement.State.CHARGED_BACK) ? Aftermath.ChargeStatus.CHARGED_BACK : first;
     }
 
     /** The currency of a reservation's hotel, which never changes. */

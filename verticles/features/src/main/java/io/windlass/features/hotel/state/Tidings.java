@@ -39,6 +39,19 @@ public record Tidings(long sequence, Reservation.Id reservation, String event, R
         return new Tidings(moment.sequence(), id, event, Retry.now(moment.timeNanos()));
     }
 
+    /** Whether it tells of a cancellation whose refund by card may still turn out lower. */
+    public boolean awaitsRefund(Hotels committed) {
+        if (!event.equals(HotelWebhooks.CANCELLED)) {
+            return false;
+        }
+        Reservation now = committed.reservations.find(reservation).orElseThrow();
+        return (now.isOnline() && now.money().giving() == Reservation.Giving.OPEN)
+                || committed
+                        .folio(reservation)
+                        .cancellation()
+                        .anyMatch(one -> one.isByCard() && one.state() == Movement.State.ORDERED);
+    }
+
     /** The webhook, with the reservation as it is committed. */
     public Announcement announcement(Hotels committed) {
         return new Announcement(reservation.tenant(), messageId(), event, booking(committed));
