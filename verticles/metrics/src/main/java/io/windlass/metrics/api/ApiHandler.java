@@ -7,7 +7,6 @@ import io.windlass.edge.access.Caller;
 import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.BodyLimit;
 import io.windlass.edge.http.handler.DescribedHandler;
-import io.windlass.edge.http.handler.EntityTags;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.Responder;
@@ -18,9 +17,7 @@ import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.Entries;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -36,7 +33,6 @@ public record ApiHandler(
     private static final Optional<String> METER = Optional.of("metrics");
 
     private static final int OK = 200;
-    private static final String FORM = "application/x-www-form-urlencoded";
 
     /**
      * The parts that all handlers have in common.
@@ -105,31 +101,12 @@ public record ApiHandler(
     }
 
     private void serve(HttpServerRequest request, Caller caller, List<String> path, byte[] bytes) {
-        String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
-        // curl labels every body as a form; only the paths of Prometheus take one.
-        boolean isForm =
-                request.path().startsWith("/api/v1/")
-                        && !request.path().equals("/api/v1/write")
-                        && !request.path().equals(OtlpApi.OF_PROMETHEUS)
-                        && type != null
-                        && type.toLowerCase(Locale.ROOT).startsWith(FORM);
-        String form = isForm ? new String(bytes, StandardCharsets.UTF_8) : "";
-        String query = request.query() == null ? "" : request.query();
-        String encoding = request.getHeader(HttpHeaders.CONTENT_ENCODING);
-        String tags = EntityTags.condition(request).orElse("");
+        RawParameters raw = RawParameters.of(request, bytes);
         shared.workers()
                 .run(
-                        () -> {
-                            Parameters parameters =
-                                    new Parameters(query, form)
-                                            .withHeader(Parameters.TYPE, type == null ? "" : type)
-                                            .withHeader(Parameters.IF_MATCH, tags)
-                                            .withHeader(
-                                                    Parameters.ENCODING,
-                                                    encoding == null ? "" : encoding);
-                            return call.answer(
-                                    new ApiRequest(caller.tenant(), path, parameters, bytes));
-                        },
+                        () ->
+                                call.answer(
+                                        new ApiRequest(caller.tenant(), path, raw.parse(), bytes)),
                         bytes.length,
                         shared.bodies().limit())
                 .onSuccess(answer -> send(request, caller, answer))
