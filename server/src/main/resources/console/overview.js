@@ -6,7 +6,7 @@ import { rates } from './core/live.js';
 import { go, query } from './core/router.js';
 import { sample } from './core/sample.js';
 import { may } from './core/session.js';
-import { badge, card, code, empty, heading, html, icon, link, notice, number, table } from './core/ui.js';
+import { badge, card, code, counted, empty, heading, html, icon, link, notice, number, table } from './core/ui.js';
 import { SECTIONS, isOn } from './sections.js';
 
 /** @typedef {import('./core/router.js').Section} Section */
@@ -16,6 +16,12 @@ const CURVE_SECONDS = 60;
 const RATE_SECONDS = 10;
 
 const readable = () => SECTIONS.filter((section) => isOn(section) && may(`${section.system}:read`));
+
+/** Whether the key hides objects, so that an empty result says nothing about them. */
+const isLimited = () => SECTIONS.some((section) => section.count && isOn(section) && !may(`${section.system}:read:`));
+
+/** The subject of a sentence about an empty result. */
+const nothingSeen = () => (isLimited() ? 'Nothing that this key can read' : 'Nothing');
 
 /**
  * The groups that a first request creates, which fixes their number of partitions. A look at the overview must not.
@@ -79,7 +85,7 @@ function systemCard(section) {
   } else {
     content = html`<div><p><span class="figure">${number(size.count)}${size.more ? '+' : ''}</span>
       ${size.unit[size.count === 1 ? 0 : 1]}</p>
-      <p class="quiet">${number(rate, rate < 10 ? 1 : 0)} writes a second</p></div>${sparkline(curve)}`;
+      <p class="quiet">${counted(rate, 'write', 'writes', rate < 10 ? 1 : 0)} a second</p></div>${sparkline(curve)}`;
   }
   return html`<section class="card">
     <h2>${icon(section.icon)}${link(`/console/${section.name}`, section.title)}</h2>${content}</section>`;
@@ -99,7 +105,7 @@ async function overviewPage() {
   }
   const systems = SECTIONS.filter((section) => section.count);
   const served = systems.filter(isOn);
-  const isEmpty = reports.every(({ size }) => !size?.count);
+  const isEmpty = !isLimited() && reports.every(({ size }) => !size?.count);
   const waiting = reports.flatMap(({ section, attention }) => attention.map((item) => ({ section, ...item })));
   return html`${heading(isEmpty ? 'Welcome to Windlass' : 'Overview', {
     about: isEmpty ? 'One server with eight back ends. Load the sample to look around, or copy a first request.'
@@ -108,7 +114,7 @@ async function overviewPage() {
       isEmpty ? '' : sampleAction('remove', served, 'Remove samples', '')],
   })}
   ${isEmpty && waiting.length === 0 ? '' : card('Needs attention',
-    links(waiting, 'Issue', html`<p class="quiet">Nothing needs attention.</p>`))}
+    links(waiting, 'Issue', html`<p class="quiet">${nothingSeen()} needs attention.</p>`))}
   <div class="systems">${systems.map(systemCard)}</div>`;
 }
 
@@ -122,7 +128,8 @@ async function searchPage() {
     ? [notice(`${sections[i].title} could not be searched: ${messageOf(result.reason)}`, 'warn')] : []));
   if (hits.length === 1 && failures.length === 0 && text === query('q')) go(hits[0].href, true);
   return html`${heading('Search', { about: html`Objects with the id <code>${text}</code>` })}${failures}
-    ${card('', links(hits, 'Result', empty('Nothing has this id. Each section lists and filters its objects.')))}`;
+    ${card('', links(hits, 'Result',
+    empty(`${nothingSeen()} has this id. Each section lists and filters its objects.`)))}`;
 }
 
 const PLAIN = { system: '', purpose: '', manual: 'console',

@@ -59,6 +59,10 @@ const exact = (_, value, context) => (
  * @param {Record<string, string>} [headers]
  */
 export async function exchange(method, path, body, headers = {}) {
+  // A browser resolves such a segment, and would send the request to the parent object.
+  if (/\/\.\.?(\/|$)/.test(path.split('?')[0])) {
+    throw new Problem(400, 'A browser cannot send the name "." or "..".');
+  }
   const isJson = body !== undefined && typeof body !== 'string' && !(body instanceof Blob);
   let response;
   try {

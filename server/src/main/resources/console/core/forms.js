@@ -15,12 +15,14 @@ import { html, nothing, notice, toast } from './ui.js';
  * @property {(string | [string, string])[]} [options] makes it a choice of values, or of values with labels
  * @property {string[]} [suggestions] values that complete what is typed
  * @property {string} [hint]
+ * @property {RegExp} [codes] those of the refusals that are about this field although they name no member
  * @property {boolean} [optional]
  * @typedef {object} Result
  * @property {string} [message] says what has happened
  * @property {import('./ui.js').Tone} [tone]
  * @property {string} [href] the page to go to
  * @property {unknown} [show] content that stays in the dialog, such as a secret
+ * @property {Action} [next] a further step, whose dialog takes the place of this one
  * @typedef {object} Action
  * @property {string} label of the button, the dialog, and the button that confirms
  * @property {string} grant such as `wallet:write:alice`; without it the button is disabled
@@ -77,7 +79,10 @@ function valuesOf(form, fields) {
     /** @type {Record<string, () => unknown>} */
     const readers = {
       checkbox: () => control.checked,
-      number: () => Number(text),
+      number() {
+        if (Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER) return Number(text);
+        throw invalid(name, 'A browser would round this number: send it through the API.');
+      },
       file: () => control.files?.[0],
       'datetime-local': () => new Date(text).toISOString(),
     };
@@ -85,9 +90,23 @@ function valuesOf(form, fields) {
   }));
 }
 
+/** The node's sentence about a member, with the label and no pattern. @param {string} detail @param {Field} field */
+function reworded(detail, { name, label }) {
+  const [, member, rest] = /^(\S+) (must .*)/.exec(detail) ?? [];
+  if (!member?.split('/').includes(name)) return detail;
+  return `${label} ${rest.replace(/, for example [[{].*/, '')
+    .replace(/^must match \^\[([^^\]]+)]\{(\d+),(\d+)}\$/, 'must have $2 to $3 of the characters [$1]')
+    .replace(/^must match \^.*\$, for example/, 'must be written like')
+    .replace(/^must match \^.*\$$/, 'does not have the right form')}.`;
+}
+
 /** @param {unknown} error @param {Field} field */
-const errorAt = (error, { name }) => (error instanceof Problem ? error.errors : [])
-  .find((one) => (one.pointer ?? one.parameter ?? '').split('/').includes(name))?.detail;
+function errorAt(error, field) {
+  if (!(error instanceof Problem)) return undefined;
+  const own = error.errors.find((one) => (one.pointer ?? one.parameter ?? '').split('/').includes(field.name));
+  if (own) return reworded(own.detail, field);
+  return field.codes?.test(error.code) ? error.message : undefined;
+}
 
 /**
  * The request of a dialog. While it may have been executed, it can only be repeated, with the same values and the
@@ -118,6 +137,8 @@ function attempts(run) {
 /** @param {Action} offer */
 async function open({ label, about, run, style = '', fields: given = [] }) {
   const fields = Array.isArray(given) ? given : await given();
+  // A double click has read the fields twice.
+  if (document.querySelector('dialog[open]')) return;
   const dialog = document.body.appendChild(document.createElement('dialog'));
   dialog.setAttribute('aria-labelledby', 'dialog-title');
   dialog.addEventListener('close', () => dialog.remove());
@@ -131,7 +152,10 @@ async function open({ label, about, run, style = '', fields: given = [] }) {
     draw(true);
     try {
       const result = await request.send(valuesOf(/** @type {HTMLFormElement} */ (event.target), fields));
-      if (result.show) {
+      if (result.next && dialog.open) {
+        dialog.close();
+        await open(result.next);
+      } else if (result.show) {
         render(html`<div class="stack">${title}${result.show}<div class="row end">${close('Done')}</div></div>`,
           dialog);
         dialog.querySelector('button')?.focus();

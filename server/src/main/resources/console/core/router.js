@@ -48,9 +48,18 @@ export function go(href, replaces = false) {
 /** Runs the current view again. */
 export const refresh = () => dispatchEvent(new Event('refresh'));
 
+/** A segment of an address; one that is not percent-encoded stands for itself. @param {string} segment */
+function decoded(segment) {
+  try {
+    return decodeURIComponent(segment);
+  } catch {
+    return segment;
+  }
+}
+
 /** The section, page and parameters of the current address. @param {Section[]} sections */
 export function route(sections) {
-  const [name = '', ...segments] = location.pathname.split('/').slice(2).map(decodeURIComponent);
+  const [name = '', ...segments] = location.pathname.replace(/\/$/, '').split('/').slice(2).map(decoded);
   const section = sections.find((one) => one.name === name || one.alias === name);
   for (const page of section?.pages ?? []) {
     const parts = page.path.split('/').filter(Boolean);

@@ -45,6 +45,12 @@ export function number(value, digits = 0) {
   return Number.isFinite(value) ? Number(value).toLocaleString('en', { maximumFractionDigits: digits }) : NONE;
 }
 
+/** A number with its noun. @param {number} count @param {string} noun */
+export function counted(count, noun, plural = `${noun}s`, digits = 0) {
+  const shown = number(count, digits);
+  return `${shown} ${shown === '1' ? noun : plural}`;
+}
+
 /** An amount stays a decimal string. @param {string | null | undefined} amount @param {string} [currency] */
 export const money = (amount, currency = '') => (amount == null ? NONE : `${number(amount)} ${currency}`.trim());
 

@@ -3,7 +3,9 @@ import { get, send } from '../core/api.js';
 import { chart } from '../core/chart.js';
 import { action } from '../core/forms.js';
 import { between, ticks } from '../core/live.js';
-import { badge, bytes, card, columns, figures, html, id, notice, number, sectionHeading, table } from '../core/ui.js';
+import {
+  badge, bytes, card, columns, counted, figures, html, id, notice, number, sectionHeading, table,
+} from '../core/ui.js';
 
 /** @typedef {import('../core/api.js').Json} Json */
 
@@ -18,14 +20,14 @@ function operations(state) {
       label: 'Hand over', grant, about: 'The node that serves this page gives its leaderships to other nodes.',
       run: () => send('POST', '/v1/cluster/handover').then(({ partitions }) => {
         const kept = partitions.filter((/** @type {Json} */ one) => one.role === 'leading').length;
-        return kept > 0 ? { message: `This node still leads ${kept} partitions.`, tone: 'warn' }
+        return kept > 0 ? { message: `This node still leads ${counted(kept, 'partition')}.`, tone: 'warn' }
           : { message: 'Other nodes lead all partitions.' };
       }),
     }),
     state.replicas > 0 ? action({
       label: 'Rebalance', grant, about: 'Moves replicas until every node has equally many. Requests go on meanwhile.',
       run: () => send('POST', '/v1/cluster/rebalance')
-        .then(({ moves }) => ({ message: `${moves.length} moves began.` })),
+        .then(({ moves }) => ({ message: `${counted(moves.length, 'move')} began.` })),
     }) : '',
   ];
 }
@@ -54,7 +56,7 @@ async function nodesPage() {
   const [state, info] = await Promise.all([get('/v1/cluster'), get('/v1/info')]);
   const count = (/** @type {(row: Json) => boolean} */ test) => state.partitions.filter(test).length;
   return html`${sectionHeading(cluster, operations(state))}
-  ${state.rebalancing ? notice(`A rebalance is running: ${state.moves.length} moves are left.`, 'warn') : ''}
+  ${state.rebalancing ? notice(`A rebalance is running: ${counted(state.moves.length, 'move')} left.`, 'warn') : ''}
   ${card('Nodes', table('Nodes', [
     { label: 'Node', cell: (node) => `${node.name}${node.name === info.node_id ? ' (this one)' : ''}` },
     { label: 'Status', cell: (node) => badge(node.leaving ? 'leaving' : (node.up ? 'up' : 'down')) },

@@ -5,8 +5,8 @@ import { count, list } from '../core/list.js';
 import { distance, map, pointFields, pointOf } from '../core/map.js';
 import { query } from '../core/router.js';
 import {
-  badge, card, columns, empty, facts, heading, html, id, link, nothing, notice, number, sectionHeading, source, table,
-  time,
+  badge, card, columns, counted, empty, facts, heading, html, id, link, nothing, notice, number, sectionHeading, source,
+  table, time,
 } from '../core/ui.js';
 
 /** @typedef {import('../core/api.js').Json} Json @typedef {import('../core/map.js').Point} Point */
@@ -157,7 +157,7 @@ async function detail({ user }) {
     { name: 'hours', label: 'Trail', options: [['', 'latest'], ...TRAILS] },
     { name: 'miles', label: 'Radius in miles', type: 'number', value: 5 }], 'Show')}
     ${cutAt && notice(html`The trail is too long, and is shown until ${time(cutAt)}.`, 'warn')}
-    ${map(`Map with the trail of ${name} and ${nearby.friends.length} friends`,
+    ${map(`Map with the trail of ${name} and ${counted(nearby.friends.length, 'friend')}`,
     { subject: `${location.search} ${marks.length}`, marks, trail: points })}`))}
   ${sides}${profile && source(path(user), profile.document)}`;
 }

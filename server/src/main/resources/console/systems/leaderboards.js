@@ -62,8 +62,6 @@ function report(board, user) {
       { name: 'subscore', label: 'Subscore', type: 'number', optional: true, hint: 'Breaks ties' },
       { name: 'name', label: 'Display name', optional: true }],
     async run(values, key) {
-      const large = [member, 'subscore'].find((name) => Math.abs(values[name]) > Number.MAX_SAFE_INTEGER);
-      if (large) throw invalid(large, 'A browser would round this number: report it through the API.');
       const answer = await send('POST', `${path(board.id)}/scores`, { ...values, event_id: key });
       const rank = answer.rank ? ` and rank ${number(answer.rank)}` : '';
       return { message: `${answer.user} has the score ${number(answer.score)}${rank}.` };
@@ -228,7 +226,8 @@ export const leaderboards = {
   pages: [{ path: '', view: listing }, { path: ':name', view: detail },
     { path: ':name/players/:user', view: playerPage }],
   command: () => curl('POST', ALL, { id: 'chess' }),
-  count: () => count(ALL, 'leaderboards', ['leaderboard', 'leaderboards']),
+  count: () => count(withQuery(ALL, { prefix: readPrefix('leaderboards') }),
+    'leaderboards', ['leaderboard', 'leaderboards']),
   search: async (name) => [await find(`${path(name)}/settings`)
     && { text: `Leaderboard ${name}`, href: address(name) }],
 };

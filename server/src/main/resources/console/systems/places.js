@@ -5,7 +5,8 @@ import { count, list } from '../core/list.js';
 import { MapElement, distance, map, pointFields, pointOf } from '../core/map.js';
 import { go, here, query } from '../core/router.js';
 import {
-  badge, card, columns, empty, facts, heading, html, id, link, nothing, notice, number, sectionHeading, source, table,
+  badge, card, columns, counted, empty, facts, heading, html, id, link, nothing, notice, number, sectionHeading, source,
+  table,
 } from '../core/ui.js';
 
 /** @typedef {import('../core/api.js').Json} Json @typedef {import('../core/map.js').Point} Point */
@@ -140,15 +141,15 @@ function mapCard({ circle, area, parameters }, found) {
     const shown = document.querySelector('w-map');
     if (shown instanceof MapElement) searchAt({ bbox: shown.visible });
   };
-  return card('Map', html`${map(`Map with ${businesses.length} businesses`, {
+  return card('Map', html`${map(`Map with ${counted(businesses.length, 'business', 'businesses')}`, {
     subject: JSON.stringify(circle ?? area ?? parameters), marks: businesses.map(markOf), cells,
     ...(found && { circle, area }),
     onPick: (at, metres) => searchAt({ near: at.join(),
       radius: query('radius') || String(Math.max(1, Math.min(RADIUS.max, Number((metres / 3).toPrecision(1))))) }),
   })}<p class="quiet">Click the map, or press Enter on it, to search around a point.
     ${found?.next_cursor && `It shows the first ${number(MARKS_MAX)} businesses.`}
-    ${cells && `The search visited ${number(found.explain.cells_visited)} cells and tested ${
-    number(found.explain.points_tested)} businesses.`}</p>`,
+    ${cells && `The search visited ${counted(found.explain.cells_visited, 'cell')} and tested ${
+    counted(found.explain.points_tested, 'business', 'businesses')}.`}</p>`,
   html`<button type="button" class="small" @click=${inView}>Search this area</button>`);
 }
 

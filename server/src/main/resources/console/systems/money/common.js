@@ -62,10 +62,18 @@ export const statusFilter = (...words) => ({
 export const metadataOf = (metadata = {}) => Object.fromEntries(
   Object.entries(metadata).map(([name, value]) => [`Metadata: ${name}`, value]));
 
-/** A field that suggests the first accounts. @param {Field} field @returns {Promise<Field>} */
+/** @param {Partial<Field>} [field] @returns {Field} */
+export const amountField = (field) => (
+  { name: 'amount', label: 'Amount', codes: /-exceeds-|^refund-too-large|^insufficient-balance/, ...field });
+
+/** The field of a receiving account. @type {Field} */
+export const RECEIVER = { name: 'to_account', label: 'To', codes: /^destination-|^currency-mismatch/ };
+
+/** A field that suggests the first accounts; a payer by default. @param {Field} field @returns {Promise<Field>} */
 export async function accountField(field) {
   const found = await find('/v1/accounts', { limit: SUGGESTED, prefix: readPrefix('wallet') });
-  return { ...field, suggestions: found?.accounts.map((/** @type {Json} */ one) => one.account_id) };
+  return { codes: /^(source-|insufficient-funds)/, ...field,
+    suggestions: found?.accounts.map((/** @type {Json} */ one) => one.account_id) };
 }
 
 /** A field that suggests the currencies that the node knows. @returns {Promise<Field>} */
@@ -82,9 +90,6 @@ export async function currencyField() {
  */
 export function outcome(word, noun, done) {
   if (['FAILED', 'REJECTED'].includes(word)) return { message: `The ${noun} has failed.`, tone: 'bad' };
-  return ['SUCCEEDED', 'PAID', 'HELD', 'VOIDED', 'CANCELLED'].includes(word)
+  return ['SUCCEEDED', 'PAID', 'HELD', 'VOIDED', 'CANCELLED', 'CHANGED'].includes(word)
     ? { message: done } : { message: `The ${noun} has not finished yet.`, tone: 'warn' };
 }
-
-/** A number with its noun. @param {number} count @param {string} noun */
-export const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;

@@ -3,8 +3,8 @@ import { find, get, getToEdit, send, url } from '../../core/api.js';
 import { action, filters, invalid } from '../../core/forms.js';
 import { list } from '../../core/list.js';
 import { here, query } from '../../core/router.js';
-import { badge, card, empty, facts, heading, html, id, money, nothing, source, table } from '../../core/ui.js';
-import { STATUS, counted, page, to } from './common.js';
+import { badge, card, counted, empty, facts, heading, html, id, money, nothing, source, table } from '../../core/ui.js';
+import { STATUS, page, to } from './common.js';
 import { GUEST, STAY, checkIn } from './reservations.js';
 
 /**

@@ -4,8 +4,8 @@ import { action, invalid } from '../../core/forms.js';
 import { count, list } from '../../core/list.js';
 import { go, query } from '../../core/router.js';
 import { readPrefix } from '../../core/session.js';
-import { card, empty, html, id, link, nothing, sectionHeading, table } from '../../core/ui.js';
-import { counted, currencyField, page, to } from './common.js';
+import { card, counted, empty, html, id, link, nothing, sectionHeading, table } from '../../core/ui.js';
+import { currencyField, page, to } from './common.js';
 import { hotelFields, hotelPage } from './hotel.js';
 import { GUEST, STAY, reservationPage } from './reservations.js';
 

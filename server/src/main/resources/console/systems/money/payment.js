@@ -4,7 +4,7 @@ import { action } from '../../core/forms.js';
 import {
   badge, card, columns, facts, heading, html, id, link, money, nothing, source, table, time, timeline,
 } from '../../core/ui.js';
-import { amountColumn, isZero, metadataOf, outcome, page, status, to, unlessZero } from './common.js';
+import { amountColumn, amountField, isZero, metadataOf, outcome, page, status, to, unlessZero } from './common.js';
 
 /** @typedef {import('../../core/api.js').Json} Json */
 
@@ -45,7 +45,7 @@ export const retry = (name, style) => action({
 const refund = ({ payment_id: name, currency }, order) => action({
   label: 'Refund', grant: 'payments:write', style: 'small',
   about: `${money(order.refunded)} of ${money(order.amount, currency)} is refunded so far. A refund cannot be undone.`,
-  fields: [{ name: 'amount', label: 'Amount', value: isZero(order.refunded) ? order.amount : '' }],
+  fields: [amountField({ value: isZero(order.refunded) ? order.amount : '' })],
   async run({ amount }, key) {
     const answer = await send('POST', `${path(name)}/refunds`, { refund_id: key, order_id: order.order_id, amount });
     return outcome(answer.status, 'refund', `${money(answer.amount, currency)} is refunded.`);

@@ -2,8 +2,8 @@
 import { curl, find, get, send, url } from '../../core/api.js';
 import { action, invalid } from '../../core/forms.js';
 import { count, list } from '../../core/list.js';
-import { card, empty, html, id, money, nothing, sectionHeading, table, time } from '../../core/ui.js';
-import { STATUS, amountColumn, counted, page, statusFilter, to } from './common.js';
+import { card, counted, empty, html, id, money, nothing, sectionHeading, table, time } from '../../core/ui.js';
+import { STATUS, amountColumn, page, statusFilter, to } from './common.js';
 import { TEST_CARD, disputeBadge, paymentBadge, paymentPage, retry } from './payment.js';
 import { reconciliationList, reconciliationPage, unresolved } from './reconciliations.js';
 import { addSeller, payoutList, sellerList, sellerPage } from './sellers.js';

@@ -3,7 +3,7 @@ import { find, get, send, url, withQuery } from '../../core/api.js';
 import { action } from '../../core/forms.js';
 import { list } from '../../core/list.js';
 import {
-  badge, card, empty, figures, heading, html, id, nothing, notice, number, source, table,
+  badge, card, counted, empty, figures, heading, html, id, nothing, notice, number, source, table,
 } from '../../core/ui.js';
 import { page, to } from './common.js';
 
@@ -94,7 +94,8 @@ export async function unresolved() {
     if (index === 0 && run.stage === 'failed') return [{ text: `The reconciliation of ${run.date} has failed`, href }];
     const all = run.mismatches > 0 ? await find(`${path(run.reconciliation_id)}/mismatches`) : [];
     const open = all?.filter(isOpen).length;
-    const text = `The reconciliation of ${run.date} has ${open} unresolved ${open === 1 ? 'mismatch' : 'mismatches'}`;
+    const text = `The reconciliation of ${run.date} has ${
+      counted(open, 'unresolved mismatch', 'unresolved mismatches')}`;
     return open ? [{ text, href }] : [];
   }))).flat();
 }

@@ -2,9 +2,9 @@
 import { find, get, send, url } from '../../core/api.js';
 import { action } from '../../core/forms.js';
 import {
-  badge, card, columns, facts, heading, html, id, link, money, nothing, notice, source, table, time, timeline,
+  badge, card, columns, counted, facts, heading, html, id, link, money, nothing, notice, source, table, time, timeline,
 } from '../../core/ui.js';
-import { STATUS, accountField, amountColumn, counted, isZero, outcome, page, status, to } from './common.js';
+import { RECEIVER, STATUS, accountField, amountColumn, isZero, outcome, page, status, to } from './common.js';
 
 /** @typedef {import('../../core/api.js').Json} Json */
 
@@ -56,6 +56,51 @@ const payByCard = ({ reservation_id, hotel_id: hotel, total, currency }) => acti
   },
 });
 
+/** The second step of a change: the node refuses any other price. @param {Json} stay @param {Json} wanted
+ * @param {Json} quote @returns {import('../../core/forms.js').Action} */
+function confirmChange(stay, wanted, { total, difference }) {
+  const { currency } = stay;
+  const moves = stay.status !== 'DRAFT' && !isZero(difference);
+  const isDue = moves && !difference.startsWith('-');
+  const balance = `The guest ${isDue ? 'pays' : 'gets back'} ${money(difference.replace('-', ''), currency)}.`;
+  return {
+    label: 'Confirm change', grant: `hotel:write:${stay.hotel_id}`,
+    about: `The new total is ${money(total, currency)}. ${moves ? balance : 'No money moves.'}`,
+    fields: async () => (isDue ? [await accountField({ name: 'account_id', label: 'Account', optional: true,
+      hint: 'Without an account, the checkout page for a card opens.' })] : []),
+    async run({ account_id }, key) {
+      const back = isDue && !account_id ? location.origin + page.reservation(stay.reservation_id) : undefined;
+      const answer = await send('POST', `${path(stay)}/change`,
+        { ...wanted, change_id: key, expected_total: total, account_id, return_url: back });
+      if (!answer.checkout_url) return outcome(answer.status, 'change', 'The reservation is changed.');
+      location.assign(answer.checkout_url);
+      return {};
+    },
+  };
+}
+
+/** @param {Json} stay */
+const changeStay = (stay) => action({
+  label: 'Change stay', grant: `hotel:write:${stay.hotel_id}`,
+  about: 'The next step shows the price, before anything changes.',
+  async fields() {
+    const { room_types: types } = await get(url`/v1/hotels/${stay.hotel_id}/room-types`);
+    const others = types.filter((/** @type {Json} */ type) => type.room_type !== stay.room_type);
+    return [
+      { name: 'room_type', label: 'Room type', value: stay.room_type,
+        options: [stay, ...others].map((/** @type {Json} */ type) => type.room_type) },
+      ...stay.status === 'CHECKED_IN' ? []
+        : [{ name: 'check_in', label: 'Check-in', type: 'date', value: stay.check_in }],
+      { name: 'check_out', label: 'Check-out', type: 'date', value: stay.check_out },
+      { name: 'rooms', label: 'Rooms', type: 'number', value: stay.rooms }];
+  },
+  async run(values) {
+    const wanted = Object.fromEntries(Object.entries(values).filter(([name, value]) => value !== stay[name]));
+    if (Object.keys(wanted).length === 0) return { message: 'The stay is as it was.', tone: '' };
+    return { next: confirmChange(stay, wanted, await send('POST', `${path(stay)}/change/simulate`, wanted)) };
+  },
+});
+
 /** After the arrival only the hotel can cancel. @param {Json} stay @param {boolean} hasBegun */
 const cancel = (stay, hasBegun) => action({
   label: 'Cancel reservation', grant: `hotel:${hasBegun ? 'operate' : 'write'}:${stay.hotel_id}`, style: 'danger',
@@ -80,7 +125,8 @@ const cancel = (stay, hasBegun) => action({
 /** @param {Json} stay */
 const retryRefund = (stay) => action({
   label: 'Retry refund', grant: `hotel:operate:${stay.hotel_id}`, style: 'primary',
-  fields: async () => [await accountField({ name: 'account_id', label: 'To another account', optional: true })],
+  fields: async () => [await accountField(
+    { ...RECEIVER, name: 'account_id', label: 'To another account', optional: true })],
   run: (values) => send('POST', `${path(stay)}/refund`, values)
     .then(() => ({ message: 'The refund is sent again.', tone: '' })),
 });
@@ -89,13 +135,14 @@ const retryRefund = (stay) => action({
 function changes(stay) {
   switch (stay.status) {
     case 'DRAFT':
+      return [cancel(stay, false), changeStay(stay), payByCard(stay), payFromWallet(stay)];
     case 'PENDING':
       return [cancel(stay, false), payByCard(stay), payFromWallet(stay)];
     case 'PAID':
-      return [cancel(stay, false), desk(stay, 'No show', 'Frees the rooms and refunds nothing.',
+      return [cancel(stay, false), changeStay(stay), desk(stay, 'No show', 'Frees the rooms and refunds nothing.',
         'The no-show is recorded.'), checkIn(stay, 'primary')];
     case 'CHECKED_IN':
-      return [cancel(stay, true),
+      return [cancel(stay, true), changeStay(stay),
         desk(stay, 'Check out', 'Frees the rooms and refunds nothing.', 'The guest is checked out.', 'primary')];
     default:
       return ['CHECKED_OUT', 'NO_SHOW'].includes(stay.status) ? [cancel(stay, true)] : [];

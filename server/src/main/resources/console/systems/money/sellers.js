@@ -5,7 +5,7 @@ import { list } from '../../core/list.js';
 import {
   badge, card, empty, facts, figures, heading, html, id, money, nothing, source, table, time,
 } from '../../core/ui.js';
-import { STATUS, amountColumn, currencyField, outcome, page, statusFilter, to } from './common.js';
+import { STATUS, amountColumn, amountField, currencyField, outcome, page, statusFilter, to } from './common.js';
 
 /**
  * @typedef {import('../../core/api.js').Json} Json
@@ -74,8 +74,10 @@ const changes = (seller, balance, headers) => [
   }),
   action({
     label: 'Pay out', grant, style: 'primary',
-    about: `${money(balance.payable, balance.currency)} is payable to ${seller.name}.`,
-    fields: [{ name: 'amount', label: 'Amount', value: balance.payable },
+    about: balance.payable.startsWith('-')
+      ? `Nothing is payable: ${seller.name} owes ${money(balance.payable.slice(1), balance.currency)}.`
+      : `${money(balance.payable, balance.currency)} is payable to ${seller.name}.`,
+    fields: [amountField({ value: Number(balance.payable) > 0 ? balance.payable : '' }),
       { name: 'manual', label: 'I have paid the seller myself', type: 'checkbox' }],
     async run(values, key) {
       const payout = await send('POST', '/v1/payouts', { ...values, payout_id: key, seller_id: seller.seller_id });

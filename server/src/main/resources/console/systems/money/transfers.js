@@ -8,7 +8,8 @@ import {
   timeline,
 } from '../../core/ui.js';
 import {
-  STATUS, accountField, amountColumn, metadataOf, outcome, page, status, statusFilter, to, unlessZero,
+  RECEIVER, STATUS, accountField, amountColumn, amountField, metadataOf, outcome, page, status, statusFilter, to,
+  unlessZero,
 } from './common.js';
 
 /**
@@ -46,8 +47,8 @@ async function payable(values, key) {
 /** @param {string} from @param {boolean} isReceiverOptional */
 const partyFields = async (from, isReceiverOptional) => {
   const payer = await accountField({ name: 'from_account', label: 'From', value: from });
-  return [payer, { ...payer, name: 'to_account', label: 'To', value: '', optional: isReceiverOptional },
-    { name: 'amount', label: 'Amount', hint: 'In the currency of the payer, such as 25.00' }];
+  return [payer, { ...payer, ...RECEIVER, value: '', optional: isReceiverOptional },
+    amountField({ hint: 'In the currency of the payer, such as 25.00' })];
 };
 
 export const transferAction = (from = '', style = 'primary') => action({
@@ -92,7 +93,7 @@ export function transferList() {
 const reverse = (transfer) => action({
   label: 'Reverse', grant: 'wallet:write:', style: 'danger',
   about: 'Posts an opposite transfer. The original stays in the books.',
-  fields: [{ name: 'amount', label: 'Amount', optional: true, hint: 'All that is left by default' },
+  fields: [amountField({ optional: true, hint: 'All that is left by default' }),
     ...transfer.legs?.length > 1
       ? [{ name: 'leg', label: 'Leg', type: 'number', optional: true, hint: 'Required with an amount' }] : [],
     { name: 'description', label: 'Reason', optional: true }],
@@ -169,8 +170,8 @@ export const holdList = (payer) => list({
 const holdChanges = (path, { from_account, to_account: receiver, remaining, currency }) => [
   action({
     label: 'Capture', grant: `wallet:write:${from_account}`, style: 'primary', about: 'Pays from the hold.',
-    fields: async () => [...receiver ? [] : [await accountField({ name: 'to_account', label: 'To' })],
-      { name: 'amount', label: 'Amount', value: remaining },
+    fields: async () => [...receiver ? [] : [await accountField(RECEIVER)],
+      amountField({ value: remaining }),
       { name: 'final', label: 'Release the rest', type: 'checkbox' }],
     async run(values, key) {
       const answer = await send('POST', `${path}/capture`, { ...values, from_account, transaction_id: key });

@@ -5,10 +5,10 @@ import { count } from '../../core/list.js';
 import { query } from '../../core/router.js';
 import { readPrefix } from '../../core/session.js';
 import {
-  badge, card, empty, html, id, money, number, part, sectionHeading, source, table, time,
+  badge, card, counted, empty, html, id, money, number, part, sectionHeading, source, table, time,
 } from '../../core/ui.js';
 import { accountList, accountPage, openAction } from './accounts.js';
-import { amountColumn, counted, isZero, page, to } from './common.js';
+import { amountColumn, isZero, page, to } from './common.js';
 import { PARTIES, holdAction, holdList, holdPage, transferAction, transferList, transferPage } from './transfers.js';
 
 /** @typedef {import('../../core/api.js').Json} Json */

@@ -176,7 +176,8 @@ export const produce = (topic) => action({
     { name: 'value', label: 'Value', type: 'textarea', optional: true, hint: 'Without one, the value is null.' },
     { name: 'encoding', label: 'Key and value are', options: [['', 'Text'], ['base64', 'Base64']] },
     { name: 'headers', label: 'Headers', type: 'textarea', optional: true, hint: 'One name: value on each line.' },
-    { name: 'partition', label: 'Partition', type: 'number', optional: true, hint: 'By default the key chooses it.' },
+    { name: 'partition', label: 'Partition', type: 'number', optional: true, hint: 'By default the key chooses it.',
+      codes: /^partition-not-found/ },
   ],
   async run(values, messageId) {
     const post = (/** @type {object} */ more) => send('POST', `${topicPath(topic)}/messages`,

@@ -179,6 +179,37 @@ class MoneyConsoleIT {
     }
 
     @Test
+    void aStayIsChangedOnceAtThePriceThatWasShown() {
+        LocalDate night = LocalDate.now(ZoneOffset.UTC).plusDays(60);
+        user.opens("/console/hotels/hotels/sample-harbour", DESKTOP).clicks("Book");
+        user.fills("Guest", "Bo Lund").fills("Check-in", night.toString());
+        user.fills("Check-out", night.plusDays(1).toString()).clicks("Book").sees("Bo Lund draft");
+        String stay = "/v1/reservations/" + shownId();
+        user.clicks("Pay from wallet").fills("Account", "sample-dev").clicks("Pay from wallet");
+        user.sees("Bo Lund paid").clicks("Change stay");
+        user.fills("Check-out", night.plusDays(2).toString()).clicks("Change stay");
+        user.sees("The guest pays 120.00 SAMPLE.").fills("Account", "sample-dev");
+        http.get(stay).has("/total", "120.00");
+        confirmsThreeTimes("Confirm change").sees("The reservation is changed.");
+        http.get(stay).has("/total", "240.00").has("/check_out", night.plusDays(2).toString());
+
+        user.sees("2 nights").clicks("Change stay").fills("Check-in", night.plusDays(1).toString());
+        user.clicks("Change stay").sees("The guest gets back 120.00 SAMPLE.");
+        user.clicks("Confirm change").sees("Refund of 120.00 SAMPLE");
+        http.get(stay).has("/total", "120.00");
+    }
+
+    @Test
+    void aRefusalStandsAtItsFieldInTheWordsOfTheForm() {
+        user.opens("/console/wallet/", DESKTOP).clicks("Transfer").fills("From", "sample-ann");
+        user.fills("To", "nobody").fills("Amount", "1,50").clicks("Transfer");
+        user.sees("Amount must be written like 25.00.").fills("Amount", "1.50").clicks("Transfer");
+        user.browser().await("document.activeElement.matches('[name=to_account][aria-invalid]')");
+        user.clicks("Back").clicks("Open account").fills("Name", "..").clicks("Open account");
+        user.sees("A browser cannot send the name");
+    }
+
+    @Test
     void aMismatchNeedsAttentionAndIsResolved() {
         String compare = "Compare the sandbox's file";
         user.opens("/console/payments", DESKTOP).clicks("Reconciliations").clicks(compare);

@@ -61,6 +61,7 @@ class ShellConsoleIT {
         signIn(key, "/console/webhooks", DESKTOP).sees("tenant 3").cannotClick("Add webhook");
         user.goesTo("Keys").sees("wallet:write:shop-").cannotClick("Create key");
         user.goesTo("Overview").cannotClick("Load all samples").findsNoFault("few-grants");
+        user.searches("shop-1").sees("Nothing that this key can read has this id.");
         Object allowed =
                 user.browser()
                         .evaluate(

@@ -28,8 +28,10 @@ public final class OpenApi {
             in UTC with nine digits; a position `<partition>:<sequence>` says where in the log an
             answer stands. Every refusal is a problem document (RFC 9457) whose `outcome` says
             whether something was executed and whose `retry` says what to do next. A request that
-            is sent again with the same id is not executed twice. A later version may add
-            members to answers, so a client should ignore those that it does not know.""";
+            is sent again with the same id is not executed twice while the id is remembered: for
+            ever for money, as long as its event for a score, and for the topic's retention in the
+            queue. A later version may add members to answers, so a client should ignore those
+            that it does not know.""";
 
     private final ObjectNode root = Tree.object();
     private final ObjectNode paths;
