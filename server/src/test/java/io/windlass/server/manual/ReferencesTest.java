@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -85,12 +85,19 @@ class ReferencesTest {
         StringBuilder text = new StringBuilder();
         text.append("| code | status | meaning | outcome | retry |\n|---|---|---|---|---|\n");
         byInvalid.get(false).stream()
-                .collect(Collectors.groupingBy(ProblemKind::code, TreeMap::new, Collectors.toList()))
-                .forEach((name, same) -> text.append(row(code(name),
-                        either(same, kind -> Integer.toString(kind.status())),
-                        either(same, ProblemKind::title),
-                        either(same, ProblemKind::outcome),
-                        either(same, ProblemKind::retry))));
+                .collect(
+                        Collectors.groupingBy(ProblemKind::code, TreeMap::new, Collectors.toList()))
+                .forEach(
+                        (name, same) ->
+                                text.append(
+                                        row(
+                                                code(name),
+                                                either(
+                                                        same,
+                                                        kind -> Integer.toString(kind.status())),
+                                                either(same, ProblemKind::title),
+                                                either(same, ProblemKind::outcome),
+                                                either(same, ProblemKind::retry))));
         if (!byInvalid.get(true).isEmpty()) {
             text.append("\nAn invalid request gets status 400 and one of these codes: ");
             text.append(list(byInvalid.get(true).stream().map(ProblemKind::code)));
@@ -100,7 +107,11 @@ class ReferencesTest {
 
     /** The values that the kinds of one code have in a column. */
     private static String either(List<ProblemKind> kinds, Function<ProblemKind, Object> column) {
-        return kinds.stream().map(column).map(String::valueOf).distinct().collect(Collectors.joining(" or "));
+        return kinds.stream()
+                .map(column)
+                .map(String::valueOf)
+                .distinct()
+                .collect(Collectors.joining(" or "));
     }
 
     private static boolean isInvalidRequest(ProblemKind kind) {

@@ -201,7 +201,7 @@ class MoneyConsoleIT {
 
     @Test
     void aRefusalStandsAtItsFieldInTheWordsOfTheForm() {
-        user.opens("/console/wallet/", DESKTOP).clicks("Transfer").fills("From", "sample-ann");
+        user.opens("/console/wallet", DESKTOP).clicks("Transfer").fills("From", "sample-ann");
         user.fills("To", "nobody").fills("Amount", "1,50").clicks("Transfer");
         user.sees("Amount must be written like 25.00.").fills("Amount", "1.50").clicks("Transfer");
         user.browser().await("document.activeElement.matches('[name=to_account][aria-invalid]')");
