@@ -59,7 +59,7 @@ function decoded(segment) {
 
 /** The section, page and parameters of the current address. @param {Section[]} sections */
 export function route(sections) {
-  const [name = '', ...segments] = location.pathname.split('/').slice(2).map(decoded);
+  const [name = '', ...segments] = location.pathname.replace(/\/$/, '').split('/').slice(2).map(decoded);
   const section = sections.find((one) => one.name === name || one.alias === name);
   for (const page of section?.pages ?? []) {
     const parts = page.path.split('/').filter(Boolean);

@@ -132,7 +132,8 @@ class ShellConsoleIT {
     @Test
     void theNodeServesItsPagesAndNoOtherResource() {
         Client anybody = server.client();
-        for (String path : List.of("", "/", "/hotel", "/wallet/accounts/a.js", "/core/api.js")) {
+        for (String path :
+                List.of("", "/", "/hotel", "/wallet/", "/wallet/accounts/a.js", "/core/api.js")) {
             anybody.get("/console" + path).expect(200);
         }
         for (String path :

@@ -48,12 +48,12 @@ public final class NodePages {
     public void addTo(Routes handlers, Connections connections) {
         HttpHandler console = (request, values, startNanos) -> console(request, values);
         handlers.add("GET", "/", console);
-        handlers.add("GET", "/console/", console);
         // The template functions graphLink and tableLink lead here, as in Prometheus.
         handlers.add("GET", "/graph", console);
         String path = "/console";
         for (int depth = 0; depth <= CONSOLE_DEPTH; depth++) {
             handlers.add("GET", path, console);
+            handlers.add("GET", path + "/", console);
             path += "/{segment" + depth + "}";
         }
         handlers.add("GET", "/v1/console/live", new LiveHandler(vertx, status, connections));
