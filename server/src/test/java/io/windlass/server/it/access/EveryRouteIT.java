@@ -265,8 +265,10 @@ class EveryRouteIT {
                                             .strip());
                     String needed =
                             "leaderboards:" + (command.access() == Scope.READ ? "read" : "write");
+                    boolean readsSources = command.name().matches("Z.*STORE|RENAME.*");
                     assertEquals(
-                            allows(key.getKey(), needed),
+                            allows(key.getKey(), needed)
+                                    && (!readsSources || allows(key.getKey(), "leaderboards:read")),
                             !reply.matches("-NO(PERM|AUTH).*"),
                             () -> key.getKey() + " " + command.name() + " " + reply);
                 }
