@@ -79,8 +79,7 @@ final class SearchEndpoints {
     }
 
     private static Read<Search> nearby(SearchRequest.Nearby asked, Request request) {
-        double metres = asked.radius() / 100.0;
-        Circle circle = new Circle(place(asked.latitude(), asked.longitude()), metres);
+        Circle circle = new Circle(place(asked.latitude(), asked.longitude()), asked.radius());
         Form form = asked.explain() ? Form.EXPLAINED : Form.PAGE;
         return search(request, asked.options(), circle, Rectangle.WORLD, asked.paging(), form);
     }

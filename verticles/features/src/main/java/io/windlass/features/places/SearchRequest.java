@@ -80,10 +80,8 @@ final class SearchRequest {
                             example = "5000",
                             min = 1,
                             max = 20_000,
-                            places = 2,
-                            rounded = true,
                             defaultValue = "5000")
-                    long radius,
+                    int radius,
             Options options,
             Paging paging,
             @Property(value = "Whether to list the visited cells.", defaultValue = "false")

@@ -210,14 +210,6 @@ class PlacesTest {
     }
 
     @Test
-    void aRadiusThatAMapHasComputedMayHaveAFraction() {
-        put("near", "48.201", "16.3", "bar");
-
-        assertEquals(List.of(), ids(nearby("48.2", "16.3", "radius", "111.10000000000002")));
-        assertEquals(List.of("near"), ids(nearby("48.2", "16.3", "radius", "111.34567890123")));
-    }
-
-    @Test
     void aSearchThroughMoreHoursThanOneRoundParsesIsComplete() {
         for (int i = 0; i < 200; i++) {
             String hours = "24/7 open \"" + "long ".repeat(80) + i + "\"";
