@@ -8,11 +8,11 @@ import java.util.Locale;
  *
  * @param words the command and its arguments, a character for each byte
  * @param bytes its size on the wire
+ * @param name the command in upper case
  */
-record RespRequest(List<String> words, int bytes) {
-    /** The command in upper case. */
-    String name() {
-        return words.get(0).toUpperCase(Locale.ROOT);
+record RespRequest(List<String> words, int bytes, String name) {
+    RespRequest(List<String> words, int bytes) {
+        this(words, bytes, words.get(0).toUpperCase(Locale.ROOT));
     }
 
     List<String> arguments() {

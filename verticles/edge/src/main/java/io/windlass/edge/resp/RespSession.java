@@ -219,41 +219,49 @@ final class RespSession implements RespParser.Receiver {
             replies.addError(refusal.get());
             return;
         }
-        List<List<Read<Verb.Demand<S>>>> requests = requests(desk, scope);
+        List<RespRequest> requests = take(desk, scope);
         if (caller.quota().take() > 0) {
             requests.forEach(one -> replies.addError("TRYAGAIN the rate of the key is exceeded"));
             return;
         }
         caller.quota().owe(requests.size() - 1);
-        requests.forEach(parts -> joined.expect(parts.size()));
-        List<Read<Verb.Demand<S>>> all = requests.stream().flatMap(List::stream).toList();
-        run = Optional.of(new RespRun<>(desk, scope, all, this::answered));
+        List<Read<Verb.Demand<S>>> parts = new ArrayList<>(requests.size());
+        for (RespRequest request : requests) {
+            int before = parts.size();
+            addParts(desk.find(request.name()).orElseThrow(), request, parts);
+            joined.expect(parts.size() - before);
+        }
+        run = Optional.of(new RespRun<>(desk, scope, parts, this::answered));
     }
 
-    /** Dequeues the consecutive requests that need {@code scope}, each split into its parts. */
-    private <S> List<List<Read<Verb.Demand<S>>>> requests(RespDesk<S> desk, Scope scope) {
-        int tenant = ownCommands.caller().tenant();
-        List<List<Read<Verb.Demand<S>>>> requests = new ArrayList<>();
+    /** Dequeues the consecutive requests that need {@code scope}. */
+    private List<RespRequest> take(RespDesk<?> desk, Scope scope) {
+        List<RespRequest> requests = new ArrayList<>();
         while (!waiting.isEmpty() && requests.size() < RUN_MAX) {
-            RespCommand<S> next = desk.find(waiting.element().name()).orElse(null);
+            RespCommand<?> next = desk.find(waiting.element().name()).orElse(null);
             if (next == null
                     || next.access() != scope
                     || desk.refusal(ownCommands.caller(), waiting.element()).isPresent()) {
                 break;
             }
-            List<Read<Verb.Demand<S>>> parts =
-                    next.parts(take().arguments()).stream()
-                            .map(part -> read(next, tenant, part))
-                            .toList();
-            // If any part is invalid, no part of the request is executed.
-            requests.add(
-                    parts.stream()
-                            .filter(part -> part instanceof Read.Bad)
-                            .findFirst()
-                            .map(List::of)
-                            .orElse(parts));
+            requests.add(take());
         }
         return requests;
+    }
+
+    /** Adds the parts of a request, or only the first invalid one, so that none is executed. */
+    private <S> void addParts(
+            RespCommand<S> command, RespRequest request, List<Read<Verb.Demand<S>>> parts) {
+        int before = parts.size();
+        for (List<String> arguments : command.parts(request.arguments())) {
+            Read<Verb.Demand<S>> part = read(command, ownCommands.caller().tenant(), arguments);
+            if (part instanceof Read.Bad) {
+                parts.subList(before, parts.size()).clear();
+                parts.add(part);
+                return;
+            }
+            parts.add(part);
+        }
     }
 
     private static <S> Read<Verb.Demand<S>> read(

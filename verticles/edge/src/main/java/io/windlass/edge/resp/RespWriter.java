@@ -20,6 +20,10 @@ final class RespWriter implements DocumentWriter {
 
     private static final int LINE_END = '\r' << Byte.SIZE | '\n';
 
+    /** Holds the longest number as a bulk string. */
+    private static final int SCRATCH_BYTES = 32;
+
+    private final byte[] scratch = new byte[SCRATCH_BYTES];
     private final ByteBuf out;
     private final boolean isResp3;
 
@@ -103,7 +107,10 @@ final class RespWriter implements DocumentWriter {
         } else if (isResp3) {
             header(',', value);
         } else {
-            bulk(Long.toString(value));
+            int length = encode(value);
+            scratch[SCRATCH_BYTES - length - 1] = '\n';
+            scratch[SCRATCH_BYTES - length - 2] = '\r';
+            flush('$', digits(length - 2, SCRATCH_BYTES - length - 2));
         }
     }
 
@@ -150,8 +157,14 @@ final class RespWriter implements DocumentWriter {
             array(values.size());
             values.forEach(this::document);
         } else {
-            array(values.stream().mapToInt(Count::of).sum());
-            values.forEach(value -> value.write(this));
+            Count count = new Count();
+            for (Document value : values) {
+                value.write(count);
+            }
+            array(count.members);
+            for (Document value : values) {
+                value.write(this);
+            }
         }
     }
 
@@ -162,8 +175,34 @@ final class RespWriter implements DocumentWriter {
     }
 
     private void header(char type, long number) {
-        out.writeByte(type);
-        line(Long.toString(number));
+        flush(type, SCRATCH_BYTES - encode(number));
+    }
+
+    /** Puts a number and a line end at the end of the scratch buffer, and returns their length. */
+    private int encode(long number) {
+        scratch[SCRATCH_BYTES - 2] = '\r';
+        scratch[SCRATCH_BYTES - 1] = '\n';
+        return SCRATCH_BYTES - digits(number, SCRATCH_BYTES - 2);
+    }
+
+    /** Puts a number before {@code end} in the scratch buffer, and returns its start. */
+    private int digits(long number, int end) {
+        int at = end;
+        long rest = number;
+        do {
+            scratch[--at] = (byte) ('0' + Math.abs(rest % 10));
+            rest /= 10;
+        } while (rest != 0);
+        if (number < 0) {
+            scratch[--at] = '-';
+        }
+        return at;
+    }
+
+    /** Writes {@code type} and the scratch buffer from {@code start} on in one copy. */
+    private void flush(char type, int start) {
+        scratch[start - 1] = (byte) type;
+        out.writeBytes(scratch, start - 1, SCRATCH_BYTES - start + 1);
     }
 
     private void line(String text) {

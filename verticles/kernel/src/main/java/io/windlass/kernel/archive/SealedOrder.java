@@ -1,7 +1,6 @@
 package io.windlass.kernel.archive;
 
 import java.util.Arrays;
-import java.util.Comparator;
 
 /**
  * Sorts rows by unsigned key hash in short steps: it distributes them into buckets by the top eight
@@ -10,8 +9,8 @@ import java.util.Comparator;
  * <p>The arrays are reused, because allocating such large arrays for each file would trigger extra
  * garbage collections.
  *
- * <p>Within a bucket the upper bits of a hash and the number of a row are sorted as one word; the
- * rare rows whose upper bits are equal are then reordered by their full hash.
+ * <p>A bucket is sorted by radix, most significant digit first. Rows with equal hashes keep their
+ * order.
  */
 final class SealedOrder {
     private static final int BUCKETS = 256;
@@ -20,19 +19,18 @@ final class SealedOrder {
     /** The number of rows that one step looks at. */
     private static final int STEP = 1 << 12;
 
+    /** Up to this many rows are sorted by insertion. */
+    private static final int FEW = 16;
+
+    private static final int DIGIT_BITS_MAX = 16;
+
     private int count;
     private IdTimes times = IdTimes.NONE;
     private int otherCount;
 
-    /** Masks the row number and, in the lowest bit, the flag for an id outside the time range. */
-    private long rowMask;
+    /** The row numbers; the lowest bit is the flag for an id outside the time range. */
+    private int[] order = {};
 
-    private long[] order = {};
-
-    /**
-     * The full hashes, sorted separately: fetching each one by row number is slower than sorting
-     * them.
-     */
     private long[] hashes = {};
 
     /** First the size of each bucket, then its next write position. */
@@ -53,9 +51,8 @@ final class SealedOrder {
         count = rows;
         times = usual;
         otherCount = 0;
-        rowMask = (Long.highestOneBit(rows) << 2) - 1;
         if (order.length < rows) {
-            order = new long[rows];
+            order = new int[rows];
             hashes = new long[rows];
         }
         Arrays.fill(ends, 0);
@@ -93,21 +90,22 @@ final class SealedOrder {
     }
 
     /** The row at {@code place} in sorted order. */
-    int row(RowsToSeal rows, int place) {
-        sortUntil(rows, place);
-        return row(order[place]);
+    int row(int place) {
+        sortUntil(place);
+        return order[place] >>> 1;
     }
 
     /** The hash at {@code place} in sorted order. */
-    long hash(RowsToSeal rows, int place) {
-        sortUntil(rows, place);
+    long hash(int place) {
+        sortUntil(place);
         return hashes[place];
     }
 
-    private void sortUntil(RowsToSeal rows, int place) {
+    private void sortUntil(int place) {
         while (sorted <= place) {
             int end = ends[sortedBuckets++];
-            sort(rows, sorted, end);
+            distribute(sorted, end, BUCKET_SHIFT);
+            insertionSort(sorted, end);
             sorted = end;
         }
     }
@@ -132,7 +130,7 @@ final class SealedOrder {
             int place = ends[bucket(hash)]++;
             int other = times.has(rows.time(placed)) ? 0 : 1;
             otherCount += other;
-            order[place] = (hash & ~rowMask) | (long) placed << 1 | other;
+            order[place] = placed << 1 | other;
             hashes[place] = hash;
         }
     }
@@ -141,36 +139,50 @@ final class SealedOrder {
         return (int) (hash >>> BUCKET_SHIFT);
     }
 
-    /** Sorts one bucket. Its values share a sign, so signed order equals unsigned order. */
-    private void sort(RowsToSeal rows, int begin, int end) {
-        Arrays.sort(order, begin, end);
-        Arrays.sort(hashes, begin, end);
-        int from = begin;
-        for (int to = begin + 1; to <= end; to++) {
-            if (to == end || upper(to) != upper(from)) {
-                putRight(rows, from, to);
-                from = to;
+    /**
+     * Orders rows whose hashes differ only in the lowest {@code bits} bits, until each is at most
+     * {@link #FEW} places from its own.
+     */
+    private void distribute(int begin, int end, int bits) {
+        if (end - begin <= FEW || bits == 0) {
+            return;
+        }
+        int wanted = Integer.SIZE - Integer.numberOfLeadingZeros(end - begin);
+        int digitBits = Math.min(bits, Math.min(wanted, DIGIT_BITS_MAX));
+        int shift = bits - digitBits;
+        int mask = (1 << digitBits) - 1;
+        long[] unsorted = Arrays.copyOfRange(hashes, begin, end);
+        int[] rows = Arrays.copyOfRange(order, begin, end);
+        int[] next = new int[mask + 2];
+        next[0] = begin;
+        for (long hash : unsorted) {
+            next[((int) (hash >>> shift) & mask) + 1]++;
+        }
+        for (int digit = 0; digit <= mask; digit++) {
+            next[digit + 1] += next[digit];
+        }
+        for (int i = 0; i < unsorted.length; i++) {
+            int place = next[(int) (unsorted[i] >>> shift) & mask]++;
+            hashes[place] = unsorted[i];
+            order[place] = rows[i];
+        }
+        for (int digit = 0; digit <= mask; digit++) {
+            distribute(digit == 0 ? begin : next[digit - 1], next[digit], shift);
+        }
+    }
+
+    /** The hashes of a bucket share a sign, so signed order equals unsigned order. */
+    private void insertionSort(int begin, int end) {
+        for (int i = begin + 1; i < end; i++) {
+            long hash = hashes[i];
+            int row = order[i];
+            int place = i;
+            for (; place > begin && hashes[place - 1] > hash; place--) {
+                hashes[place] = hashes[place - 1];
+                order[place] = order[place - 1];
             }
+            hashes[place] = hash;
+            order[place] = row;
         }
-    }
-
-    private void putRight(RowsToSeal rows, int from, int to) {
-        if (to - from > 1) {
-            long[] right =
-                    Arrays.stream(order, from, to)
-                            .boxed()
-                            .sorted(Comparator.comparingLong(entry -> rows.hash(row(entry))))
-                            .mapToLong(Long::longValue)
-                            .toArray();
-            System.arraycopy(right, 0, order, from, right.length);
-        }
-    }
-
-    private long upper(int place) {
-        return order[place] & ~rowMask;
-    }
-
-    private int row(long entry) {
-        return (int) ((entry & rowMask) >>> 1);
     }
 }

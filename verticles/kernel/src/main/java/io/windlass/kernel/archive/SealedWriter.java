@@ -169,7 +169,7 @@ public final class SealedWriter implements Closeable {
     private void writeHashes(LongBuffer content, int from) {
         int to = Math.min(from + Block.HASHES, holding.count());
         for (int place = from; place < to; place++) {
-            long hash = order.hash(rows, place);
+            long hash = order.hash(place);
             content.put(hash);
             boolean isOther = !header.isTimed() || order.isOther(place);
             table.expect(hash, isOther);
@@ -182,10 +182,10 @@ public final class SealedWriter implements Closeable {
     private void writeRows(LongBuffer content, int from, int perBlock) {
         int to = Math.min(from + perBlock, holding.count());
         for (int place = from; place < to; place++) {
-            touched += rows.touch(order.row(rows, place));
+            touched += rows.touch(order.row(place));
         }
         for (int place = from; place < to; place++) {
-            rows.copy(order.row(rows, place), content);
+            rows.copy(order.row(place), content);
         }
     }
 

@@ -23,9 +23,12 @@ public sealed interface Access permits Endpoint.Scope, Access.Raised {
             implements Access {
         @Override
         public Endpoint.Scope of(Request request) {
-            return conditions.stream().anyMatch(condition -> condition.holds(request))
-                    ? raised
-                    : usual;
+            for (int i = 0; i < conditions.size(); i++) {
+                if (conditions.get(i).holds(request)) {
+                    return raised;
+                }
+            }
+            return usual;
         }
 
         @Override

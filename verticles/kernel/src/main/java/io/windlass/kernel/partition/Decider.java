@@ -219,10 +219,10 @@ final class Decider {
         if (outcome.isEmpty() || !(outcome.get() instanceof Outcome.Logged<S> logged)) {
             return outcome;
         }
-        if (!logged.events().stream().allMatch(builder::takes)) {
+        if (!isWritable(logged.events())) {
             logged = new Outcome.Logged<>(logged.fallback());
         }
-        if (logged.events().isEmpty() || !logged.events().stream().allMatch(builder::takes)) {
+        if (logged.events().isEmpty() || !isWritable(logged.events())) {
             return Optional.of(Outcome.answered(FormatFeature.TOO_NEW));
         }
         if (builder.addAll(logged.events())) {
@@ -231,6 +231,15 @@ final class Decider {
         return builder.fitsNext()
                 ? Optional.empty()
                 : Optional.of(Outcome.answered(builder.tooLarge()));
+    }
+
+    private <S> boolean isWritable(List<Event<S>> events) {
+        for (int i = 0; i < events.size(); i++) {
+            if (!builder.takes(events.get(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Changes the decided rows, and promises the answer that the last event makes. */

@@ -48,7 +48,7 @@ final class SpaceGuard {
     }
 
     /**
-     * Records the memory use of committed rows. Once per frame is enough.
+     * Records the memory use of committed rows. It visits every table.
      *
      * @param sealing whether an archive file is being written, after which rows can be evicted
      */

@@ -19,6 +19,7 @@ final class Upkeep {
     /** The number of events between two positions at which replicas compare their rows. */
     private static final long COMPARED_EVENTS = 4_096;
 
+    private static final long UNMEASURED_BYTES_MAX = 64 << 10;
     private static final long DAY_NANOS = 86_400_000_000_000L;
 
     private final Tables tables;
@@ -39,6 +40,9 @@ final class Upkeep {
     private SnapshotSchedule.Source present;
 
     private long sequence;
+
+    /** The bytes of events that have committed since the tables were last measured. */
+    private long unmeasuredBytes;
 
     Upkeep(
             PartitionPorts world,
@@ -100,11 +104,21 @@ final class Upkeep {
         schedule.restore(incoming, tables, then, onError);
     }
 
-    /** Updates the housekeeping after a commit. */
-    void committed(Consensus.Proposal frame) {
+    /**
+     * Updates the housekeeping after a commit.
+     *
+     * @param isBusy whether more frames follow at once, so that small ones can share a measurement
+     */
+    void committed(Consensus.Proposal frame, boolean isBusy) {
         schedule.committed(frame);
         archivist.makeFiles(frame.timeNanos());
-        measure();
+        unmeasuredBytes += frame.bytes().length;
+        if (!isBusy
+                || unmeasuredBytes >= UNMEASURED_BYTES_MAX
+                || room.isTight()
+                || shares.exist()) {
+            measure();
+        }
         compare(frame);
     }
 
@@ -139,6 +153,7 @@ final class Upkeep {
 
     /** Records the memory use of committed rows. */
     void measure() {
+        unmeasuredBytes = 0;
         room.measure(tables, archivist.isSealing());
     }
 
@@ -190,7 +205,7 @@ final class Upkeep {
 
     /** Runs periodic work. */
     void sweep() {
-        if (room.isResized()) {
+        if (room.isResized() || unmeasuredBytes > 0) {
             measure();
         }
         keeping.sweep();

@@ -266,7 +266,8 @@ final class AgeingTable<R> implements Table<R> {
 
         @Override
         public long touch(int row) {
-            return rows.chunk(row)[rows.offset(row)];
+            long[] chunk = rows.chunk(row);
+            return chunk[rows.offset(row)] + chunk[rows.offset(row) + type.words() - 1];
         }
 
         @Override

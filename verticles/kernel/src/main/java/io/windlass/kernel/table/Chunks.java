@@ -146,7 +146,12 @@ final class Chunks {
 
     /** Whether a row with this number is in memory. */
     boolean has(int number) {
-        return ((number - number(first)) & (NUMBERS - 1)) < count - first;
+        return hasBit(number) != 0;
+    }
+
+    /** 1 if a row with this number is in memory, else 0. */
+    int hasBit(int number) {
+        return (int) ((((number - number(first)) & (NUMBERS - 1)) - (count - first)) >>> 63);
     }
 
     /** Whether the in-memory row {@code number} precedes the absolute position {@code row}. */

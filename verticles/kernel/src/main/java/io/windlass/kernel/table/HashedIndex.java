@@ -241,14 +241,24 @@ final class HashedIndex implements RowIndex {
      */
     private void purgeOrGrow(int part) {
         int length = parts[part].length;
-        int live = 0;
-        for (long entry : parts[part]) {
-            live += entry != 0 && rows.has((int) entry - 1) ? 1 : 0;
-        }
+        int live = rows.first() == 0 ? counts[part] : live(parts[part]);
         boolean isEnough = length >= SLOTS_MIN && live * 16L <= length * 9L;
         unshare();
         counts[part] = live;
         grow(part, isEnough ? length : larger(length));
+    }
+
+    private int live(long[] slots) {
+        int live = 0;
+        for (long entry : slots) {
+            live += liveBit(entry);
+        }
+        return live;
+    }
+
+    /** 1 if the slot has a row in memory, else 0. A branch would be mispredicted half the time. */
+    private int liveBit(long entry) {
+        return (int) ((entry | -entry) >>> (Long.SIZE - 1)) & rows.hasBit((int) entry - 1);
     }
 
     private static int larger(int length) {
@@ -272,13 +282,13 @@ final class HashedIndex implements RowIndex {
     private boolean rehash(long[] before, long[] after) {
         int next = 0;
         for (long entry : before) {
-            if (entry != 0 && rows.has((int) entry - 1)) {
-                next = Math.max(next, home(after.length, (int) (entry >>> HASH_BITS)));
-                if (next == after.length - 1) {
-                    return false;
-                }
-                after[next] = entry;
-                next++;
+            // A free or purged slot has no later home than the live ones behind it.
+            int live = liveBit(entry);
+            next = Math.max(next, home(after.length, (int) (entry >>> HASH_BITS)));
+            after[next] = entry & -live;
+            next += live;
+            if (next == after.length) {
+                return false;
             }
         }
         return true;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.SerializedString;
 import io.vertx.core.buffer.Buffer;
 import io.windlass.edge.json.JsonWriter;
+import io.windlass.edge.json.OneText;
 import io.windlass.edge.request.BatchItem;
 import io.windlass.edge.request.ItemPacker;
 import io.windlass.edge.request.Problem;

@@ -1,5 +1,6 @@
 package io.windlass.edge.http.endpoint;
 
+import io.windlass.edge.json.OneText;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint;
 import java.util.Optional;
@@ -27,6 +28,6 @@ public record ListTable(ListedRows.Shape shape) {
 
     /** The cursor of the next page, if there is one. */
     public static Optional<String> next(Document page) {
-        return Optional.ofNullable(ListedRows.text("next_cursor", page));
+        return OneText.of(page, "next_cursor");
     }
 }

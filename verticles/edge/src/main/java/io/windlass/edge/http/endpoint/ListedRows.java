@@ -66,13 +66,6 @@ public final class ListedRows implements PartialWriter {
         return rows;
     }
 
-    /** Returns the string member {@code name} of {@code document}, or null if it is absent. */
-    static String text(String name, Document document) {
-        ListedRows members = new ListedRows("");
-        document.write(members);
-        return members.texts.get(name);
-    }
-
     /** The cut at which the events of the page end. */
     public String cut() {
         return texts.get(CUT);

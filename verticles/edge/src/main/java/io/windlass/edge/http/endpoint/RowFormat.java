@@ -5,6 +5,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.connection.EventStream;
 import io.windlass.edge.json.JsonWriter;
+import io.windlass.edge.json.OneText;
 import io.windlass.kernel.answer.Document;
 import java.util.Arrays;
 import java.util.List;
@@ -67,14 +68,14 @@ enum RowFormat {
     TEXT("text/plain", "; charset=utf-8") {
         @Override
         void write(ListedRows.Shape shape, List<? extends Document> rows, Buffer out) {
-            rows.forEach(row -> out.appendString(ListedRows.text("text", row)));
+            rows.forEach(row -> out.appendString(OneText.of(row, "text").orElseThrow()));
         }
     },
     /** Server-sent events, which continue with new rows. */
     EVENTS(EventStream.MEDIA_TYPE, "") {
         @Override
         void write(ListedRows.Shape shape, List<? extends Document> rows, Buffer out) {
-            EventStream.render(out, rows, row -> ListedRows.text(ListedRows.CUT, row));
+            EventStream.render(out, rows, row -> OneText.of(row, ListedRows.CUT).orElseThrow());
         }
     };
 

@@ -50,10 +50,13 @@ final class RedisArguments {
 
     /** Decodes an argument as UTF-8. Invalid bytes yield a name that cannot exist. */
     private static String text(String word) {
-        return word.chars().allMatch(one -> one < ASCII_END)
-                ? word
-                : FieldTypes.utf8(word.getBytes(StandardCharsets.ISO_8859_1))
+        for (int i = 0; i < word.length(); i++) {
+            if (word.charAt(i) >= ASCII_END) {
+                return FieldTypes.utf8(word.getBytes(StandardCharsets.ISO_8859_1))
                         .orElse("\u0000" + word);
+            }
+        }
+        return word;
     }
 
     /** Reads an argument of any bytes, as one character per byte. */

@@ -143,7 +143,10 @@ record SortedSetRange(
 
     /** Replies with {@code entries} as an array, including scores if {@code hasScores}. */
     static Answer answer(List<Entry> entries, boolean hasScores) {
-        List<Document> members = entries.stream().map(entry -> member(entry, hasScores)).toList();
+        List<Document> members = new ArrayList<>(entries.size());
+        for (Entry entry : entries) {
+            members.add(member(entry, hasScores));
+        }
         return Answer.done(out -> out.list("members", members));
     }
 

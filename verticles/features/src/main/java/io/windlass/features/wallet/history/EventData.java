@@ -1,16 +1,15 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.base.wire.Decimals;
 import io.windlass.features.wallet.accounts.AccountEvent;
 import io.windlass.features.wallet.accounts.CurrencyEvent;
 import io.windlass.features.wallet.holds.HoldDocument;
 import io.windlass.features.wallet.holds.HoldEvent;
 import io.windlass.features.wallet.holds.LegsApplied;
 import io.windlass.features.wallet.holds.PlaceHold;
-import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.PostingEvent;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
-import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.saga.CreditDecided;
@@ -162,12 +161,11 @@ public record EventData(Optional<Integer> tenant, Document data) {
     }
 
     private static Document balance(AccountStep step, Wallets state) {
-        WalletAccount account = state.account(step.handle());
-        String accountId = state.idOf(account.profile());
-        Currency currency = state.currency(account.profile().currency());
+        String accountId = state.idOf(step.handle());
+        int scale = state.scaleOf(state.currencyOf(step.handle()));
         return out -> {
             out.text("account_id", accountId);
-            out.text("posted", currency.format(step.posted()));
+            out.text("posted", Decimals.format(step.posted(), scale));
         };
     }
 }

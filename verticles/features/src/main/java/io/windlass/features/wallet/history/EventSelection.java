@@ -60,7 +60,7 @@ public record EventSelection(Set<Integer> logged, Set<String> business) {
 
     /** Matches the types of the logged events that need not be read. */
     IntPredicate skipped() {
-        Set<Integer> read = sources();
+        Set<Integer> read = business.isEmpty() ? logged : sources();
         return type -> !read.contains(type);
     }
 

@@ -170,6 +170,11 @@ public abstract class Wallets implements ChannelState {
                 accounts.word(handle, AccountRow.NAME), accounts.word(handle, AccountRow.NAME + 1));
     }
 
+    /** The number of the currency of an existing account. */
+    public int currencyOf(long handle) {
+        return AccountRow.currency(accounts.word(handle, AccountRow.PACKED));
+    }
+
     public long touchAccount(long handle) {
         return accounts.touchRow(handle);
     }

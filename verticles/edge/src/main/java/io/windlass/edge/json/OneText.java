@@ -1,11 +1,11 @@
-package io.windlass.edge.http.batch;
+package io.windlass.edge.json;
 
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.PartialWriter;
 import java.util.Optional;
 
 /** Extracts one string member from a document. */
-final class OneText implements PartialWriter {
+public final class OneText implements PartialWriter {
     private final String wanted;
     private Optional<String> found = Optional.empty();
 
@@ -14,7 +14,7 @@ final class OneText implements PartialWriter {
     }
 
     /** Returns the string member {@code name}, if present. */
-    static Optional<String> of(Document document, String name) {
+    public static Optional<String> of(Document document, String name) {
         OneText reader = new OneText(name);
         document.write(reader);
         return reader.found;
