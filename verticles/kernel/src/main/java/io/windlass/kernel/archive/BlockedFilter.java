@@ -111,9 +111,9 @@ final class BlockedFilter {
         return blocksOfPiece * WORDS * Long.BYTES;
     }
 
-    /** The filter's buffers, one per piece. */
+    /** The filter's buffers, one per piece that is made. */
     List<ByteBuffer> content() {
-        return List.of(content);
+        return List.of(Arrays.copyOf(content, Math.min(made, content.length)));
     }
 
     /** A read-only version of this filter backed by {@code copy}, which holds its whole content. */

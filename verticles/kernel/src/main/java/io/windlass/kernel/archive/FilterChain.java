@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * many files there are. Used on the reader's loop only.
  */
 final class FilterChain {
-    /** The number of files that the first filter covers, assuming files of equal size. */
+    /** The number of files that a filter covers at least, assuming files of equal size. */
     private static final long FIRST_FILES = 16;
 
     private static final int MERGED = 4;
@@ -87,6 +87,11 @@ final class FilterChain {
             return false;
         }
         boolean isFull = runs.isEmpty() || !newest().filter().hasRoom(count);
+        if (isFull && next.isPresent() && !next.get().hasRoom(count)) {
+            // It was sized for the smaller files before a burst.
+            memory.leave(next.get().content());
+            next = Optional.empty();
+        }
         BlockedFilter filter = next.orElseGet(() -> new BlockedFilter(capacityFor(rows, count)));
         next = Optional.of(filter);
         if ((isFull || filter.madeShare() < newest().filter().filledShare())
@@ -114,7 +119,7 @@ final class FilterChain {
         long wanted =
                 runs.isEmpty()
                         ? Math.max(count * FIRST_FILES, rows / FIRST_FILES)
-                        : newest().filter().capacity() * 2;
+                        : Math.max(count * FIRST_FILES, newest().filter().capacity() * 2);
         return Math.max(count, Math.min(wanted, memory.keysMax()));
     }
 

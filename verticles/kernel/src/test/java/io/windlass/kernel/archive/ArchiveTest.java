@@ -39,6 +39,25 @@ class ArchiveTest {
         }
     }
 
+    @Test
+    void aBurstAfterAQuietTimeGetsOneFilterThatRefusesNewIds() throws IOException {
+        long first = 1;
+        Filters filters = Filters.NONE;
+        for (int count : new int[] {100, 100, 100, 70_000, 70_000, 70_000, 70_000}) {
+            filters = seal(archive, SampleRows.of(first, count));
+            first += count;
+        }
+        int doubts = 0;
+        for (long number = first; number < first + 100_000; number++) {
+            doubts += filters.mayHoldAny(Hashes.mix(number), -1) ? 1 : 0;
+        }
+        assertTrue(doubts < 5, doubts + " of 100,000 new ids need the disk");
+        assertEquals(2, filters.size());
+        for (long number = 1; number < first; number += 97) {
+            assertFound(archive, number, Hashes::mix);
+        }
+    }
+
     /** A client that chooses ids can choose ones whose hashes are equal, or nearly. */
     @Tag("slow")
     @Test
@@ -183,11 +202,12 @@ class ArchiveTest {
         SealedFile.open(holding, new SealedFileCache(disk, files)).verify();
     }
 
-    static void seal(Archive archive, RowsToSeal rows) throws IOException {
+    static Filters seal(Archive archive, RowsToSeal rows) throws IOException {
         SealedWriter writer = archive.writer(rows);
         while (writer.step()) {
             // Each step writes a part of the file.
         }
+        return writer.filters();
     }
 
     private static Optional<long[]> find(Archive in, long number, LongUnaryOperator hashing)
