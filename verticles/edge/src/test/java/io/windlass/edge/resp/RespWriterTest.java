@@ -26,6 +26,19 @@ class RespWriterTest {
     }
 
     @Test
+    void numbersOfEveryLengthAndSignAreWrittenWhole() {
+        for (long power = 1, digits = 1; digits <= 19; power *= 10, digits++) {
+            for (long number : new long[] {power, power - 1, -power, Long.MIN_VALUE + power - 1}) {
+                String text = Long.toString(number);
+                assertEquals(":" + text + "\r\n", written(2, out -> out.number("rank", number)));
+                assertEquals(
+                        "$" + text.length() + "\r\n" + text + "\r\n",
+                        written(2, out -> out.number("score", number)));
+            }
+        }
+    }
+
+    @Test
     void severalValuesAreAnArray() {
         assertEquals("*2\r\n$2\r\nu1\r\n$3\r\n120\r\n", written(2, RANKED));
     }

@@ -1,8 +1,11 @@
 package io.windlass.base.wire;
 
+import java.nio.charset.StandardCharsets;
+
 /** Signed 64-bit counts of minor units as decimal text with a fixed number of digits. */
 public final class Decimals {
-    private static final String ZEROS = "000000000";
+    /** A sign, 19 digits and a point. */
+    private static final int LENGTH_MAX = 21;
 
     private Decimals() {}
 
@@ -11,13 +14,20 @@ public final class Decimals {
         if (scale == 0) {
             return Long.toString(minorUnits);
         }
-        // Math.abs leaves Long.MIN_VALUE negative, but its unsigned digits are correct.
-        String digits = Long.toUnsignedString(Math.abs(minorUnits));
-        String sign = minorUnits < 0 ? "-" : "";
-        int whole = digits.length() - scale;
-        return whole > 0
-                ? sign + digits.substring(0, whole) + "." + digits.substring(whole)
-                : sign + "0." + ZEROS.substring(0, -whole) + digits;
+        byte[] text = new byte[LENGTH_MAX];
+        int at = text.length;
+        long rest = minorUnits;
+        for (int digits = 0; rest != 0 || digits <= scale; digits++) {
+            if (digits == scale) {
+                text[--at] = '.';
+            }
+            text[--at] = (byte) ('0' + Math.abs(rest % 10));
+            rest /= 10;
+        }
+        if (minorUnits < 0) {
+            text[--at] = '-';
+        }
+        return new String(text, at, text.length - at, StandardCharsets.ISO_8859_1);
     }
 
     /** Like {@link #format}, but without trailing zeros or a trailing point. */

@@ -122,6 +122,9 @@ final class AgeingRows<R> implements Rows<R> {
 
     /** Adds the declared keys that may be in files, are not in memory and were not fetched yet. */
     void addDoubts(List<PossiblyArchivedKey> doubts) {
+        if (missed.isEmpty() && named.isSettled()) {
+            return;
+        }
         for (Key key : missed) {
             doubts.add(new PossiblyArchivedKey(name(), hash(key), key.time(type.timeWord()), key));
         }

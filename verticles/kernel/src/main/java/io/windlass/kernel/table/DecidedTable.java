@@ -208,7 +208,9 @@ final class DecidedTable<R> implements Rows<R> {
 
     /** Commits the rows of the oldest sealed frame. */
     void commit() {
-        pending.release(this::touch, this::touchView, this::commit);
+        if (!pending.releaseEmpty()) {
+            pending.release(this::touch, this::touchView, this::commit);
+        }
     }
 
     /** Discards every uncommitted row. */

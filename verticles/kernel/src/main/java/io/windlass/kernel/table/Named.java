@@ -68,6 +68,11 @@ final class Named {
         settled = count;
     }
 
+    /** Whether {@link #settle} has tested all keys. */
+    boolean isSettled() {
+        return settled == count;
+    }
+
     Key key(int number) {
         int at = number * KEY_WORDS;
         return new Key(keys[at], keys[at + 1], keys[at + 2], keys[at + 3]);

@@ -135,6 +135,15 @@ final class PendingRows {
         }
     }
 
+    /** Removes the oldest sealed frame if it precedes all that have rows; else returns false. */
+    boolean releaseEmpty() {
+        if (emptyFrames == 0) {
+            return false;
+        }
+        emptyFrames--;
+        return true;
+    }
+
     /**
      * Passes the rows of the oldest sealed frame to {@code committed} in groups, and removes them.
      *
@@ -145,11 +154,7 @@ final class PendingRows {
             ObjIntConsumer<PendingFrame> soon,
             ObjIntConsumer<PendingFrame> near,
             ObjIntConsumer<PendingFrame> committed) {
-        if (emptyFrames > 0) {
-            emptyFrames--;
-            return;
-        }
-        Invariant.hold(oldest != open, "a frame commits that was not sealed");
+        Invariant.hold(emptyFrames == 0 && oldest != open, "a frame commits that was not sealed");
         PendingFrame frame = frames[oldest];
         for (int from = 0; from < frame.count(); from += GROUP) {
             int to = Math.min(from + GROUP, frame.count());

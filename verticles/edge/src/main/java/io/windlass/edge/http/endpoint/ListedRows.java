@@ -1,6 +1,8 @@
 package io.windlass.edge.http.endpoint;
 
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.windlass.edge.http.handler.HeavyWork;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.PartialWriter;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -23,7 +25,7 @@ public final class ListedRows implements PartialWriter {
     private List<? extends Document> rows = List.of();
     private final Map<String, String> texts = new HashMap<>();
 
-    private final Map<RowFormat, Buffer> rendered = new EnumMap<>(RowFormat.class);
+    private final Map<RowFormat, Future<Buffer>> rendered = new EnumMap<>(RowFormat.class);
 
     private ListedRows(String list) {
         this.list = list;
@@ -72,8 +74,10 @@ public final class ListedRows implements PartialWriter {
     }
 
     /** All rows in a format; rendered once, since followers share the page. */
-    Buffer in(RowFormat format, Shape shape) {
-        return rendered.computeIfAbsent(format, any -> format.rows(shape, rows));
+    Future<Buffer> in(RowFormat format, Shape shape, HeavyWork heavy) {
+        int bytes = rows.size() * RowFormat.USUAL_ROW_BYTES;
+        return rendered.computeIfAbsent(
+                format, any -> heavy.run(bytes, () -> format.rows(shape, rows)));
     }
 
     public List<? extends Document> rows() {

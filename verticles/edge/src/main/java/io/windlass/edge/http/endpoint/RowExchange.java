@@ -8,7 +8,9 @@ import io.windlass.edge.http.connection.EventStream;
 import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.request.Problem;
+import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.partition.Reply;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -133,7 +135,19 @@ final class RowExchange {
             return;
         }
         pauses.polled(page.rows().size());
-        events.orElseThrow().write(page.in(format, shape));
+        page.in(format, shape, handler.heavy().of(Priority.NORMAL))
+                .onSuccess(
+                        text -> Responder.attempt(response, () -> follow(pages, query, page, text)))
+                .onFailure(this::abort);
+    }
+
+    private void abort(Throwable bug) {
+        InternalErrors.HTTP.add(bug);
+        refuse(Problem.FAILED);
+    }
+
+    private void follow(ListPages pages, String query, ListedRows page, Buffer text) {
+        events.orElseThrow().write(text);
         Consumer<ListedRows> onPage =
                 next -> Responder.attempt(response, () -> follow(pages, query, next));
         Runnable more = () -> pages.follow(query, page, onPage, this::refuse);
@@ -145,7 +159,7 @@ final class RowExchange {
             write(Buffer.buffer(format.between()));
         }
         hasRows |= !page.rows().isEmpty();
-        write(page.in(format, shape));
+        write(format.rows(shape, page.rows()));
     }
 
     private void write(Buffer bytes) {

@@ -79,7 +79,7 @@ enum RowFormat {
         }
     };
 
-    private static final int USUAL_ROW_BYTES = 640;
+    static final int USUAL_ROW_BYTES = 640;
     private static final String JSON = "application/json";
 
     private final String name;
