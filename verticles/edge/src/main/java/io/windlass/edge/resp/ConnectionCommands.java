@@ -1,6 +1,6 @@
 package io.windlass.edge.resp;
 
-import io.netty.buffer.ByteBuf;
+import io.windlass.base.wire.Sink;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.RefusedCredentials;
@@ -51,7 +51,7 @@ final class ConnectionCommands {
     }
 
     /** Writes the reply to the command {@code name} (upper case), or an error if it is unknown. */
-    void answer(String name, List<String> words, ByteBuf out) {
+    void answer(String name, List<String> words, Sink out) {
         RespWriter writer = new RespWriter(out, version);
         List<String> arguments = words.subList(1, words.size());
         switch (name) {
@@ -114,7 +114,7 @@ final class ConnectionCommands {
     }
 
     /** {@code HELLO [version [AUTH user key] [SETNAME name]]}. */
-    private void hello(List<String> arguments, ByteBuf out) {
+    private void hello(List<String> arguments, Sink out) {
         String wanted = arguments.isEmpty() ? Integer.toString(version) : arguments.get(0);
         if (!wanted.equals("2") && !wanted.equals("3")) {
             new RespWriter(out, version).error("NOPROTO unsupported protocol version");

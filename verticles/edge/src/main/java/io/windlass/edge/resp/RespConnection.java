@@ -2,8 +2,8 @@ package io.windlass.edge.resp;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.vertx.core.internal.net.NetSocketInternal;
+import io.windlass.base.wire.Sink;
 import io.windlass.edge.listener.ClientPort;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.listener.UnreadReplies;
@@ -52,9 +52,9 @@ final class RespConnection implements RespSession.Line, ClientPort.Client {
 
     /** Sends the error {@code why} and closes. */
     void end(String why) {
-        ByteBuf error = PooledByteBufAllocator.DEFAULT.directBuffer();
+        Sink error = new Sink(RespWriter.USUAL_BYTES);
         new RespWriter(error, RespWriter.RESP2).error(why);
-        send(error);
+        send(RespReplies.buffer(error));
         quit();
     }
 

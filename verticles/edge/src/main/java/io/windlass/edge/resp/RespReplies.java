@@ -1,7 +1,8 @@
 package io.windlass.edge.resp;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.windlass.base.wire.Sink;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
@@ -21,11 +22,8 @@ final class RespReplies {
     private final ConnectionCommands ownCommands;
     private final Consumer<ByteBuf> line;
 
-    /**
-     * The unsent replies. Empty after each {@link #send}, so no buffer leaks when the socket
-     * closes.
-     */
-    private Optional<ByteBuf> part = Optional.empty();
+    /** The unsent replies. Empty after each {@link #send}, so an idle connection holds none. */
+    private Optional<Sink> part = Optional.empty();
 
     /**
      * Creates an empty buffer.
@@ -40,8 +38,8 @@ final class RespReplies {
 
     /** Writes the answer from a partition. */
     void add(Answer answer) {
-        ByteBuf out = part();
-        int begin = out.writerIndex();
+        Sink out = part();
+        int begin = out.length();
         RespWriter writer = new RespWriter(out, ownCommands.version());
         try {
             if (answer instanceof Answer.Accepted accepted) {
@@ -50,19 +48,19 @@ final class RespReplies {
                 writer.error(RespErrors.of(answer));
             }
         } catch (RuntimeException | Error exception) {
-            fail(out.writerIndex(begin), exception);
+            fail(out, begin, exception);
         }
         sendIfLong();
     }
 
     /** Writes the reply to a command about the connection. */
     void addOwn(String name, List<String> words) {
-        ByteBuf out = part();
-        int begin = out.writerIndex();
+        Sink out = part();
+        int begin = out.length();
         try {
             ownCommands.answer(name, words, out);
         } catch (RuntimeException | Error exception) {
-            fail(out.writerIndex(begin), exception);
+            fail(out, begin, exception);
         }
         sendIfLong();
     }
@@ -84,26 +82,31 @@ final class RespReplies {
 
     /** Sends what was written. */
     void send() {
-        Optional<ByteBuf> written = part;
+        Optional<Sink> written = part;
         part = Optional.empty();
-        written.ifPresent(line);
+        written.map(RespReplies::buffer).ifPresent(line);
     }
 
-    private void fail(ByteBuf out, Throwable exception) {
+    /** Wraps the bytes; the capacity of the buffer is the memory that they hold. */
+    static ByteBuf buffer(Sink replies) {
+        return Unpooled.wrappedBuffer(replies.array()).writerIndex(replies.length());
+    }
+
+    private void fail(Sink out, int begin, Throwable exception) {
+        out.rewind(begin);
         InternalErrors.RESP.add(exception);
         new RespWriter(out, ownCommands.version()).error(RespErrors.of(Unavailable.FAILED));
     }
 
     private void sendIfLong() {
-        if (part().readableBytes() > PART_BYTES) {
+        if (part().length() > PART_BYTES) {
             send();
         }
     }
 
-    private ByteBuf part() {
+    private Sink part() {
         if (part.isEmpty()) {
-            // Many small writes are cheaper on a heap buffer than on a direct one.
-            part = Optional.of(PooledByteBufAllocator.DEFAULT.heapBuffer());
+            part = Optional.of(new Sink(RespWriter.USUAL_BYTES));
         }
         return part.get();
     }

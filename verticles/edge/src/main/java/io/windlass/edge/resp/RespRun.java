@@ -87,8 +87,12 @@ final class RespRun<S> {
     }
 
     private void answered(List<Reply> replies) {
-        int later = replies.indexOf(RunService.LATER);
-        int served = later < 0 ? replies.size() : later;
+        int served = 0;
+        while (served < replies.size()
+                && (replies.get(served).isAccepted()
+                        || !replies.get(served).equals(RunService.LATER))) {
+            served++;
+        }
         requests = requests.subList(served, requests.size());
         onReplies.accept(replies.subList(0, served));
     }

@@ -1,9 +1,8 @@
 package io.windlass.edge.resp;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Decimals;
+import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.protocol.RespCommand;
@@ -17,27 +16,24 @@ import java.util.List;
 final class RespWriter implements DocumentWriter {
     static final int RESP2 = 2;
     static final int RESP3 = 3;
+    static final int USUAL_BYTES = 256;
 
-    private static final int LINE_END = '\r' << Byte.SIZE | '\n';
+    private static final int LINE_END = '\n' << Byte.SIZE | '\r';
 
-    /** Holds the longest number as a bulk string. */
-    private static final int SCRATCH_BYTES = 32;
-
-    private final byte[] scratch = new byte[SCRATCH_BYTES];
-    private final ByteBuf out;
+    private final Sink out;
     private final boolean isResp3;
 
     /** Writes to {@code out} in the protocol {@code version}. */
-    RespWriter(ByteBuf out, int version) {
+    RespWriter(Sink out, int version) {
         this.out = out;
         this.isResp3 = version == RESP3;
     }
 
     /** Encodes a document in RESP2 and returns it as a string. */
     static String text(Document document) {
-        ByteBuf out = Unpooled.buffer();
+        Sink out = new Sink(USUAL_BYTES);
         new RespWriter(out, RESP2).document(document);
-        return out.toString(StandardCharsets.ISO_8859_1);
+        return new String(out.toBytes(), StandardCharsets.ISO_8859_1);
     }
 
     /** Writes a document's only value, or else all its values as an array. */
@@ -51,13 +47,13 @@ final class RespWriter implements DocumentWriter {
 
     /** Writes a simple string, which must be ASCII without line breaks. */
     void simple(String text) {
-        out.writeByte('+');
+        out.u8('+');
         line(text);
     }
 
     /** Writes an error; line ends become spaces. */
     void error(String text) {
-        out.writeByte('-');
+        out.u8('-');
         line(text.replaceAll("[\r\n]+", " "));
     }
 
@@ -80,7 +76,7 @@ final class RespWriter implements DocumentWriter {
     private void name(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         header('$', bytes.length);
-        out.writeBytes(bytes);
+        out.raw(bytes);
         lineEnd();
     }
 
@@ -107,10 +103,8 @@ final class RespWriter implements DocumentWriter {
         } else if (isResp3) {
             header(',', value);
         } else {
-            int length = encode(value);
-            scratch[SCRATCH_BYTES - length - 1] = '\n';
-            scratch[SCRATCH_BYTES - length - 2] = '\r';
-            flush('$', digits(length - 2, SCRATCH_BYTES - length - 2));
+            header('$', length(value));
+            number(value);
         }
     }
 
@@ -133,7 +127,7 @@ final class RespWriter implements DocumentWriter {
     @Override
     public void absent(String name) {
         if (isResp3) {
-            out.writeByte('_');
+            out.u8('_');
             lineEnd();
         } else if (name.equals(RespCommand.PAIR)) {
             header('*', -1);
@@ -175,44 +169,41 @@ final class RespWriter implements DocumentWriter {
     }
 
     private void header(char type, long number) {
-        flush(type, SCRATCH_BYTES - encode(number));
+        out.u8(type);
+        number(number);
     }
 
-    /** Puts a number and a line end at the end of the scratch buffer, and returns their length. */
-    private int encode(long number) {
-        scratch[SCRATCH_BYTES - 2] = '\r';
-        scratch[SCRATCH_BYTES - 1] = '\n';
-        return SCRATCH_BYTES - digits(number, SCRATCH_BYTES - 2);
-    }
-
-    /** Puts a number before {@code end} in the scratch buffer, and returns its start. */
-    private int digits(long number, int end) {
-        int at = end;
-        long rest = number;
-        do {
-            scratch[--at] = (byte) ('0' + Math.abs(rest % 10));
-            rest /= 10;
-        } while (rest != 0);
+    private void number(long number) {
         if (number < 0) {
-            scratch[--at] = '-';
+            out.u8('-');
         }
-        return at;
+        digits(-Math.abs(number));
+        lineEnd();
     }
 
-    /** Writes {@code type} and the scratch buffer from {@code start} on in one copy. */
-    private void flush(char type, int start) {
-        scratch[start - 1] = (byte) type;
-        out.writeBytes(scratch, start - 1, SCRATCH_BYTES - start + 1);
+    /** Takes the negated magnitude, which the lowest number has too. */
+    private void digits(long negated) {
+        if (negated <= -10) {
+            digits(negated / 10);
+        }
+        out.u8('0' - (int) (negated % 10));
+    }
+
+    private static int length(long number) {
+        int length = number < 0 ? 2 : 1;
+        for (long rest = number / 10; rest != 0; rest /= 10) {
+            length++;
+        }
+        return length;
     }
 
     private void line(String text) {
-        // A bulk copy; ByteBuf would encode the characters one by one.
-        out.writeBytes(text.getBytes(StandardCharsets.ISO_8859_1));
+        out.raw(text.getBytes(StandardCharsets.ISO_8859_1));
         lineEnd();
     }
 
     private void lineEnd() {
-        out.writeShort(LINE_END);
+        out.u16(LINE_END);
     }
 
     /** Counts the members of a document. */

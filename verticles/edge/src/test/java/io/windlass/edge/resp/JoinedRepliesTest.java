@@ -2,8 +2,7 @@ package io.windlass.edge.resp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import java.nio.charset.StandardCharsets;
@@ -35,9 +34,9 @@ class JoinedRepliesTest {
     }
 
     private static String written(Optional<Answer> answer) {
-        ByteBuf out = Unpooled.buffer();
+        Sink out = new Sink(1);
         Answer.Accepted accepted = (Answer.Accepted) answer.orElseThrow();
         new RespWriter(out, RespWriter.RESP2).document(accepted.document());
-        return out.toString(StandardCharsets.ISO_8859_1);
+        return new String(out.toBytes(), StandardCharsets.ISO_8859_1);
     }
 }

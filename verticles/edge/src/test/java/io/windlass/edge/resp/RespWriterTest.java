@@ -2,8 +2,7 @@ package io.windlass.edge.resp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Document;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -62,14 +61,14 @@ class RespWriterTest {
 
     @Test
     void anErrorStaysOneLine() {
-        ByteBuf out = Unpooled.buffer();
+        Sink out = new Sink(1);
         new RespWriter(out, RespWriter.RESP2).error("ERR one\r\ntwo");
-        assertEquals("-ERR one two\r\n", out.toString(StandardCharsets.ISO_8859_1));
+        assertEquals("-ERR one two\r\n", new String(out.toBytes(), StandardCharsets.ISO_8859_1));
     }
 
     private static String written(int version, Document document) {
-        ByteBuf out = Unpooled.buffer();
+        Sink out = new Sink(1);
         new RespWriter(out, version).document(document);
-        return out.toString(StandardCharsets.ISO_8859_1);
+        return new String(out.toBytes(), StandardCharsets.ISO_8859_1);
     }
 }

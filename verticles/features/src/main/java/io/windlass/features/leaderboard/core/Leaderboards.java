@@ -319,13 +319,15 @@ public final class Leaderboards {
     void put(ScoresPut event, Moment moment) {
         PutScores command = event.cause();
         Id128 name = name(command.tenant(), command.leaderboard());
-        if (find(name).isEmpty()) {
+        Optional<Leaderboard> found = find(name);
+        if (found.isEmpty()) {
             lifecycle.open(
                     new OpenLeaderboard(
                             command.tenant(), Rules.USUAL, 0, command.leaderboard(), ""),
                     moment);
+            found = find(name);
         }
-        Leaderboard leaderboard = find(name).orElseThrow();
+        Leaderboard leaderboard = found.orElseThrow();
         for (ScoreChange change : event.changes()) {
             Player player = event.player(change);
             Optional<String> user = Optional.of(player.user());

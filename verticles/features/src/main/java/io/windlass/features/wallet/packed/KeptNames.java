@@ -15,19 +15,19 @@ final class KeptNames {
 
     private final Kept[] places = new Kept[PLACES];
 
-    /** An account id and its {@code Wallets.name} hash. */
-    private record Kept(int tenant, byte[] text, Optional<Id128> name) {}
+    /** An account id and its {@code Wallets.name} hash, unboxed to save two cache misses. */
+    private record Kept(int tenant, byte[] text, long high, long low) {}
 
     /** Returns the cached hash of the account id in {@code field} of the current item. */
     Optional<Id128> find(int tenant, ItemTexts texts, int field) {
         Kept kept = places[place(texts, field)];
         return kept != null && kept.tenant == tenant && texts.is(field, kept.text)
-                ? kept.name
+                ? Optional.of(new Id128(kept.high, kept.low))
                 : Optional.empty();
     }
 
     void keep(int tenant, ItemTexts texts, int field, Id128 name) {
-        places[place(texts, field)] = new Kept(tenant, texts.copy(field), Optional.of(name));
+        places[place(texts, field)] = new Kept(tenant, texts.copy(field), name.high(), name.low());
     }
 
     private static int place(ItemTexts texts, int field) {
