@@ -30,7 +30,8 @@ public final class Report {
             turns, on one machine, which the load generator shares. A value is the median of the
             rounds. The ratio is the median of Windlass's value divided by the other one of the same
             round, and the spread its lowest and highest. Ratios carry over to another machine
-            better than values do.
+            better than values do. CPU steal is the share of processor time that the host of a
+            virtual machine has withheld; above a few percent it decides the slowest answers.
 
             [Performance](../../server/src/main/resources/manual/performance.md) explains what the
             figures depend on.
@@ -62,7 +63,7 @@ public final class Report {
 
     String page() {
         StringBuilder page = new StringBuilder(INTRODUCTION);
-        for (String key : List.of("machine", "date", "commit", "rounds", "peers")) {
+        for (String key : List.of("machine", "date", "commit", "rounds", "peers", "CPU steal")) {
             page.append("| ").append(key).append(" | ").append(texts(key)).append(" |\n");
         }
         String table = "";

@@ -2,7 +2,10 @@ package io.windlass.perf.bench.load;
 
 import io.vertx.core.Vertx;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The opened and funded accounts of one run, and the generators that draw from them.
@@ -12,6 +15,12 @@ import java.util.SplittableRandom;
  * @param transfers draws transfers as JSON
  */
 public record Funded(BenchAccounts accounts, Pairs pairs, JsonTransfers transfers) {
+    /**
+     * The accounts of earlier commands of {@code scripts/bench serial}, by target and number. A
+     * node that has just opened new ones compiles that code while the next load is measured.
+     */
+    private static final Map<String, BenchAccounts> OPENED = new ConcurrentHashMap<>();
+
     /** Opens and funds {@code count} customers on a node; blocks. */
     public static Funded at(Subject subject, Vertx vertx, int count, String skew, String ids) {
         return at(subject, vertx, count, skew, ids, Crossing.NONE);
@@ -21,13 +30,19 @@ public record Funded(BenchAccounts accounts, Pairs pairs, JsonTransfers transfer
     public static Funded at(
             Subject subject, Vertx vertx, int count, String skew, String ids, Crossing crossing) {
         int partitions = subject.money().getInteger("partitions");
+        Optional<String> key = subject.target().map(target -> target + " " + count);
+        Optional<BenchAccounts> known = key.map(OPENED::get);
         String run = Long.toHexString(new SplittableRandom().nextLong() | Long.MIN_VALUE);
-        BenchAccounts opened = new BenchAccounts(run.substring(8), count, partitions);
+        BenchAccounts opened =
+                known.orElseGet(() -> new BenchAccounts(run.substring(8), count, partitions));
         Skew drawn = Skew.valueOf(skew.toUpperCase(Locale.ROOT));
         Pairs pairs = new Pairs(opened, drawn, crossing.shareOf(partitions));
         JsonTransfers transfers =
                 new JsonTransfers(opened, pairs, Ids.of(ids), crossing.strategy());
-        Funding.run(vertx, subject.address(), opened, transfers);
+        if (known.isEmpty()) {
+            Funding.run(vertx, subject.address(), opened, transfers);
+            key.ifPresent(one -> OPENED.put(one, opened));
+        }
         return new Funded(opened, pairs, transfers);
     }
 

@@ -85,6 +85,11 @@ public final class Subject implements AutoCloseable {
         return Long.parseLong(position.substring(position.indexOf(':') + 1));
     }
 
+    /** The address of a node that was already running; empty if the benchmark has started it. */
+    Optional<String> target() {
+        return own.isPresent() ? Optional.empty() : Optional.of(host + ":" + port);
+    }
+
     public SocketAddress address() {
         return SocketAddress.inetSocketAddress(port, host);
     }

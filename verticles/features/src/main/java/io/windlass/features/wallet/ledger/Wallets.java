@@ -194,7 +194,7 @@ public abstract class Wallets implements ChannelState {
 
     /** Prefetches a transaction id; does nothing if the account does not exist yet. */
     long touchId(long handle, Id128 id) {
-        return accounts.contains(Key.of(handle)) ? touchId(nameOf(handle), id) : 0;
+        return view(handle, debited) ? touchId(debited.name(), id) : 0;
     }
 
     /** Prefetches a transaction id that an event will add. */
