@@ -16,9 +16,7 @@ import java.util.function.Consumer;
  * loop.
  */
 final class Followers {
-    /** Few, since every garbage collection copies the rows of these pages. */
-    private static final int PAGES_MAX = 8;
-
+    private static final int PAGES_MAX = 32;
     private static final int BUSY_POLLS_MAX = 2;
     private static final int QUIET_POLLS_MAX = 8;
 
