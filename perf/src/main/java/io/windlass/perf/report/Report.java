@@ -31,7 +31,7 @@ public final class Report {
             rounds. The ratio is the median of Windlass's value divided by the other one of the same
             round, and the spread its lowest and highest. Ratios carry over to another machine
             better than values do. CPU steal is the share of processor time that the host of a
-            virtual machine has withheld; above a few percent it decides the slowest answers.
+            virtual machine has withheld; it makes the rows of that part less certain.
 
             [Performance](../../server/src/main/resources/manual/performance.md) explains what the
             figures depend on.
