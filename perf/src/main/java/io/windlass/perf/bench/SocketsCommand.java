@@ -11,7 +11,6 @@ import java.nio.channels.Selector;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -27,8 +26,6 @@ import picocli.CommandLine.Option;
 final class SocketsCommand implements Callable<Integer> {
     /** The first sockets also pay for buffers that all share, so they are not counted. */
     private static final int WARM_UP_SOCKETS = 200;
-
-    private static final long TIMEOUT_MILLIS = TimeUnit.SECONDS.toMillis(30);
 
     @Option(names = "--sockets", paramLabel = "N", description = "(${DEFAULT-VALUE})")
     private int sockets = 50_000;
@@ -58,13 +55,8 @@ final class SocketsCommand implements Callable<Integer> {
     private static void connect(OwnProcess node, Selector selector, int from, int to) {
         for (int user = from; user < to; user++) {
             try {
-                Walker walker = Walker.connect(node.port(), user, selector);
-                while (!walker.isOpen()) {
-                    if (selector.select(key -> Walker.read(key, time -> {}), TIMEOUT_MILLIS) == 0) {
-                        throw new IOException("the node does not answer");
-                    }
-                }
-                walker.move(user);
+                Walker.connect(node.port(), user, selector).move(user);
+                selector.selectNow(key -> Walker.read(key, time -> {}));
             } catch (IOException | BenchException e) {
                 throw new BenchException(
                         "cannot open socket "

@@ -23,7 +23,8 @@ public final class Walker {
     private static final int LENGTH_BITS = 0x7F;
     private static final int LENGTH_16 = 126;
     private static final int SAMPLE = 16;
-    private static final byte[] HEADER_END = "\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+    private static final String HEADER_END = "\r\n\r\n";
+    private static final int HANDSHAKE_MILLIS = 30_000;
 
     /** The text before a location's timestamp, which the message to the friends repeats. */
     private static final byte[] TIME = "\"updated_at\":\"".getBytes(StandardCharsets.US_ASCII);
@@ -38,7 +39,6 @@ public final class Walker {
     private final SocketChannel channel;
     private final ByteBuffer in = ByteBuffer.allocate(BUFFER_BYTES);
     private final int number;
-    private boolean isOpen;
     private long heard;
 
     /** Receives the timestamps of messages, to compute their delay. */
@@ -52,7 +52,7 @@ public final class Walker {
         this.number = number;
     }
 
-    /** Connects the phone of a user. */
+    /** Connects the phone of a user, and waits for the handshake, which a message must follow. */
     public static Walker connect(int port, int number, Selector selector) throws IOException {
         InetSocketAddress node = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         SocketChannel channel = SocketChannel.open();
@@ -67,6 +67,7 @@ public final class Walker {
                         + "Upgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
                         + "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n";
         walker.write(ByteBuffer.wrap(request.getBytes(StandardCharsets.US_ASCII)));
+        walker.awaitHandshake();
         channel.configureBlocking(false);
         channel.register(selector, SelectionKey.OP_READ, walker);
         return walker;
@@ -78,11 +79,6 @@ public final class Walker {
         return new String[] {
             "http.connections=" + connections, "http.address.connections=" + connections
         };
-    }
-
-    /** Whether the node has answered the handshake. */
-    public boolean isOpen() {
-        return isOpen;
     }
 
     /** The id of a user. */
@@ -139,10 +135,7 @@ public final class Walker {
             throw new IOException("the node has closed the connection of " + user(number));
         }
         in.flip();
-        if (!isOpen) {
-            isOpen = skipHeader();
-        }
-        while (isOpen && hasMessage(clock)) {
+        while (hasMessage(clock)) {
             heard++;
         }
         in.compact();
@@ -154,14 +147,24 @@ public final class Walker {
         }
     }
 
-    private boolean skipHeader() {
-        for (int at = in.position(); at <= in.limit() - HEADER_END.length; at++) {
-            if (isAt(HEADER_END, at)) {
-                in.position(at + HEADER_END.length);
-                return true;
+    private void awaitHandshake() throws IOException {
+        channel.socket().setSoTimeout(HANDSHAKE_MILLIS);
+        String head = "";
+        while (!head.contains(HEADER_END)) {
+            int count =
+                    channel.socket()
+                            .getInputStream()
+                            .read(in.array(), in.position(), in.remaining());
+            if (count <= 0) {
+                throw new IOException("the handshake of " + user(number) + " has no answer");
             }
+            in.position(in.position() + count);
+            head = new String(in.array(), 0, in.position(), StandardCharsets.ISO_8859_1);
         }
-        return false;
+        if (!head.startsWith("HTTP/1.1 101 ")) {
+            throw new IOException(user(number) + " got " + head.lines().findFirst().orElse(""));
+        }
+        in.flip().position(head.indexOf(HEADER_END) + HEADER_END.length()).compact();
     }
 
     /** Skips one frame if it has arrived completely. */
