@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class Report {
     private static final String HEAD =
             """
-            | what | Windlass | peer or limit | its value | ratio | spread | better |
+            | what | Windlass | peer or limit | its value | ratio | spread | a better ratio is |
             |---|---:|---|---:|---:|---:|---|
             """;
     private static final String INTRODUCTION =
@@ -29,9 +29,12 @@ public final class Report {
             `scripts/bench report` writes this page. It measures Windlass and each peer or limit in
             turns, on one machine, which the load generator shares. A value is the median of the
             rounds. The ratio is the median of Windlass's value divided by the other one of the same
-            round, and the spread its lowest and highest. Ratios carry over to another machine
-            better than values do. CPU steal is the share of processor time that the host of a
-            virtual machine has withheld; it makes the rows of that part less certain.
+            round, and the spread its lowest and highest. A ratio is "unsteady" if its highest is
+            more than 1.5 times its lowest.
+
+            Compare only the two values of a row: each part has its own nodes, and the speed of a
+            virtual machine changes within minutes. CPU steal is the share of processor time that
+            its host has withheld; it makes the rows of that part less certain.
 
             [Performance](../../server/src/main/resources/manual/performance.md) explains what the
             figures depend on.
@@ -39,6 +42,8 @@ public final class Report {
             | run | |
             |---|---|
             """;
+
+    private static final double STEADY_SPREAD_MAX = 1.5;
 
     private final Path raw;
 
@@ -63,8 +68,12 @@ public final class Report {
 
     String page() {
         StringBuilder page = new StringBuilder(INTRODUCTION);
-        for (String key : List.of("machine", "date", "commit", "rounds", "peers", "CPU steal")) {
-            page.append("| ").append(key).append(" | ").append(texts(key)).append(" |\n");
+        for (String key :
+                List.of("machine", "date", "commit", "rounds", "peers", "CPU steal", "failed")) {
+            String cell = texts(key).replace("|", "\\|").replace("<", "&lt;");
+            if (!cell.isEmpty()) {
+                page.append("| ").append(key).append(" | ").append(cell).append(" |\n");
+            }
         }
         String table = "";
         for (Figure figure : Figure.ON_PAGE) {
@@ -120,8 +129,9 @@ public final class Report {
     }
 
     private static String spread(Comparison found) {
+        String mark = found.highest() > STEADY_SPREAD_MAX * found.lowest() ? ", unsteady" : "";
         return found.ratios().size() == 1
                 ? "one round"
-                : shown(found.lowest()) + " to " + shown(found.highest());
+                : shown(found.lowest()) + " to " + shown(found.highest()) + mark;
     }
 }

@@ -29,7 +29,14 @@ class ReportTest {
                 consumed(1, "1000", "500"),
                 consumed(2, "3000", "6000"),
                 consumed(3, "4000", "1000"));
-        assertRow(CONSUMED + "3,000 | Kafka | 1,000 | 2.00 | 0.500 to 4.00 | higher |");
+        assertRow(CONSUMED + "3,000 | Kafka | 1,000 | 2.00 | 0.500 to 4.00, unsteady | higher |");
+    }
+
+    @Test
+    void aNarrowSpreadHasNoMark() throws IOException {
+        write("queue", consumed(1, "10", "10"), consumed(2, "15", "10"));
+        assertRow("| 1.25 | 1.00 to 1.50 | higher |");
+        assertFalse(new Report(raw).page().contains("| failed |"));
     }
 
     @Test
@@ -41,13 +48,14 @@ class ReportTest {
                 consumed(2, "unknown", "10"),
                 consumed(3, "10", "0"),
                 "round=4 consume_per_s=30 round=5 consume_per_s=7 round=4 kafka_consume_per_s=10");
-        assertRow(CONSUMED + "20.0 | Kafka | 10.0 | 2.00 | 1.00 to 3.00 | higher |");
+        assertRow(CONSUMED + "20.0 | Kafka | 10.0 | 2.00 | 1.00 to 3.00, unsteady | higher |");
     }
 
     @Test
     void aFailedPartIsNotMeasuredAndTheOthersStay() throws IOException {
-        write("queue", consumed(1, "10", "10"), "failed=1");
+        write("queue", consumed(1, "10", "10"), "failed=queue:<a|b");
         write("cluster", "round=1 three_server_cpu_s_per_million=6 one_server_cpu_s_per_million=2");
+        assertRow("| failed | queue:&lt;a\\|b |");
         assertRow(CONSUMED + "not measured | Kafka |  |  |  | higher |");
         assertRow("a million of them | 6.00 | one node | 2.00 | 3.00 | one round | lower |");
         assertFalse(new Report(raw).chart().contains("Kafka"));
