@@ -6,6 +6,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** {@code scripts/bench}. Exit codes: 0 success, 1 the measurement failed, 2 invalid options. */
 @Command(
@@ -13,6 +14,20 @@ import picocli.CommandLine.Command;
         description = "Measures a node; prints key=value lines.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
+        footerHeading = "Commands that compare, and start their peers themselves:%n",
+        footer = {
+            "  report        Every system beside its peers; writes perf/results/current.md.",
+            "  against       The main paths beside those of another commit.",
+            "  leaderboard   Sorted sets beside Redis.",
+            "  queue         The message queue beside Kafka.",
+            "  queue-ids     The memory of the queue after many messages with ids.",
+            "  metrics       Remote write and queries beside Prometheus and VictoriaMetrics.",
+            "  sample-bytes  The bytes on disk for a sample, beside the same two.",
+            "  last-room     The last rooms of a night beside PostgreSQL.",
+            "  two-stores    Four ways of a transfer between PostgreSQL and Redis.",
+            "  placement     Six nodes against three.",
+            "Each command has --help. JDK_MAJOR=25 measures on that JDK."
+        },
         subcommands = {
             TransfersCommand.class,
             CrossingCommand.class,
@@ -59,6 +74,11 @@ public final class Bench implements Runnable {
 
     private static int execute(String[] arguments) {
         CommandLine line = new CommandLine(new Bench());
+        // The list of commands shows the first line of a description, so a line is a sentence.
+        for (CommandLine command : line.getSubcommands().values()) {
+            UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+            usage.description(String.join(" ", usage.description()).split("(?<=[^.]\\.) ", -1));
+        }
         line.setExecutionExceptionHandler(
                 (problem, command, parsed) -> {
                     if (!(problem instanceof BenchException)) {
