@@ -17,6 +17,9 @@ finish() {
     rm -rf "$work"
 }
 trap finish EXIT
+# A second signal must not end the clean-up.
+trap 'trap "" INT TERM; exit 130' INT
+trap 'trap "" INT TERM; exit 143' TERM
 
 # listens PORT: whether somebody listens there.
 listens() { grep -qsE "^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F:]+ 0A " /proc/net/tcp /proc/net/tcp6; }

@@ -26,3 +26,14 @@ function post(path, body, type)
     headers["Content-Type"] = type or "application/json"
     return wrk.format("POST", path, headers, body)
 end
+
+-- wrk itself exits with 0 whatever the answers were.
+function done(summary)
+    local errors = summary.errors
+    local unanswered = errors.connect + errors.read + errors.write + errors.timeout
+    if summary.requests == 0 or errors.status + unanswered > 0 then
+        io.stderr:write(string.format("%d requests were answered, %d of them with a refusal; %d got no answer\n",
+            summary.requests, errors.status, unanswered))
+        os.exit(1)
+    end
+end

@@ -195,7 +195,8 @@ public final class Subject implements AutoCloseable {
         try {
             return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
-            throw new BenchException("nothing answers at " + host + ":" + port + ": " + e, e);
+            throw new BenchException(
+                    "nothing answers plain HTTP at " + host + ":" + port + ": " + e, e);
         } catch (InterruptedException e) {
             throw new BenchException("interrupted", e);
         }

@@ -11,8 +11,8 @@ public final class TargetOption {
             names = "--target",
             paramLabel = "host:port",
             description =
-                    "a running server; without it one is started and stopped. The"
-                            + " processor time of further nodes, after commas, counts too")
+                    "a running server that needs no TLS and no key; without it one is started and"
+                            + " stopped. The processor time of further nodes, after commas, counts too")
     private String target = "";
 
     /** Measures the node, prints the figures and returns the exit code. */
