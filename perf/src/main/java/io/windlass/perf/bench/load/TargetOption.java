@@ -12,7 +12,8 @@ public final class TargetOption {
             paramLabel = "host:port",
             description =
                     "a running server that needs no TLS and no key; without it one is started and"
-                            + " stopped. The processor time of further nodes, after commas, counts too")
+                            + " stopped. The processor time of further nodes, after commas,"
+                            + " counts too")
     private String target = "";
 
     /** Measures the node, prints the figures and returns the exit code. */
