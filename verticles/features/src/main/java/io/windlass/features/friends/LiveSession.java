@@ -140,14 +140,20 @@ final class LiveSession {
         }
     }
 
-    /** Records a friend's location. {@code message} is shared with other sessions. */
+    /**
+     * Records a friend's location, unless it is the known one: a partition repeats locations when a
+     * friendship, a subscription or its leader changes. {@code message} is shared with other
+     * sessions.
+     */
     void seen(int partition, Sighting sighting, SharedMessage message) {
         NearFriend friend = friends.get(sighting.user());
         if (friend == null) {
             friend = new NearFriend(partition, sighting, message);
             friends.put(friend.name(), friend);
-        } else {
+        } else if (friend.isGone() || !friend.sighting().equals(sighting)) {
             friend.seen(sighting, message);
+        } else {
+            return;
         }
         change(friend);
     }

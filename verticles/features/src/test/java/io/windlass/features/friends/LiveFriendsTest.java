@@ -89,6 +89,23 @@ class LiveFriendsTest {
     }
 
     @Test
+    void aLocationIsSentOnceHoweverOftenAPartitionRepeatsIt() {
+        town.befriend("anna", "ben");
+        LiveSession annas = open(0, "anna", anna);
+        move(0, annas, 0, 0);
+        move(1, open(1, "ben", ben), 100, 0);
+        List<String> once = List.of("snapshot", "moved ben 100");
+        town.show("ben", "anna", Precision.EXACT);
+        town.pass(100);
+        assertEquals(once, anna.told, "after a change of the friendship");
+        town.desks.get(0).widen(annas, 2 * RADIUS);
+        town.pass(100);
+        assertEquals(once, anna.told, "after a change of the radius");
+        failOver();
+        assertEquals(once, anna.told, "after a change of the leader");
+    }
+
+    @Test
     void aSlowClientGetsTheNewestPlaceOnly() {
         town.befriend("anna", "ben");
         move(0, open(0, "anna", anna), 0, 0);
