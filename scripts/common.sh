@@ -118,10 +118,14 @@ build() (
 )
 
 # keep_old_paths: the first release told Java programs to take its classes from server/target-fast/lib, and
-# perf/target-perf/built told whether scripts/demo was built.
+# perf/target-perf/built told whether scripts/demo was built. Each library has its own link: a build with
+# -Pfast empties that directory, and would follow a link to the whole of it.
 keep_old_paths() {
-    mkdir -p "$root"/server/target-fast "$root"/perf/target-perf
-    [[ -e $root/server/target-fast/lib ]] || ln -sfn "../$target/lib" "$root/server/target-fast/lib"
+    local old=$root/server/target-fast/lib
+    [[ ! -L $old ]] || rm "$old"
+    mkdir -p "$old" "$root"/perf/target-perf
+    find "$old" -type l -delete
+    [[ -n $(ls -A "$old") ]] || (cd "$old" && ln -s "../../$target"/lib/* .)
     touch "$root/perf/target-perf/built"
 }
 
