@@ -2,7 +2,6 @@ package io.windlass.edge.node.hosting;
 
 import io.windlass.kernel.export.Advance;
 import io.windlass.kernel.export.ExportFeature;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.partition.EventFeed;
 import io.windlass.kernel.partition.EventSink;
 import io.windlass.kernel.partition.Partition;
@@ -75,7 +74,7 @@ final class Exporter {
             taken = UNKNOWN;
             return;
         }
-        if (partition.committed(FormatFeature.ONLY).inUse() < format) {
+        if (partition.writableFormat() < format) {
             return;
         }
         if (taken == UNKNOWN) {
